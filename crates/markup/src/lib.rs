@@ -10,13 +10,16 @@
 mod emoji;
 mod layout;
 mod link;
+mod log_lines;
 mod mask;
 mod mention;
 mod node;
+mod passage;
 mod shorten;
 mod silence;
 mod split;
 mod table;
+pub mod time;
 mod tree;
 mod verbatim;
 mod words;
@@ -26,11 +29,12 @@ pub use emoji::{EMOJI_NAME_BYTES, Emoji, all_emoji, between_colons, emoji, is_em
 pub use mask::{may_close, may_open};
 pub use mention::{AT_SIGNS, Crowd};
 pub use node::{Align, Node, Token};
+pub use passage::{Passage, may_form_words, passages};
 pub use shorten::{OMISSION, shorten};
 pub use silence::silence;
 pub use split::{Piece, ends, split};
 
-/// The most levels of a tree, counting its leaves. Deeper nesting is flattened.
+/// The most levels of a tree, counting its leaves. A time counts as a leaf. Deeper nesting is flattened.
 pub const MAX_DEPTH: usize = 8;
 /// The most people that one message mentions.
 pub const MAX_MENTIONS: usize = 50;

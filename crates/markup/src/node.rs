@@ -48,6 +48,8 @@ pub enum Node {
     },
     /// A mention of `user`. `text` is what was typed, with the `@`.
     Mention { user: String, text: String },
+    /// A [time](crate::time), in seconds since 1970. Its child says it in UTC.
+    Time { timestamp: i64, format: String, children: Vec<Self> },
     /// A line break.
     Break,
     /// A horizontal line.
@@ -88,6 +90,7 @@ impl Node {
             | Self::Strong { children }
             | Self::Emphasis { children }
             | Self::Strike { children }
+            | Self::Time { children, .. }
             | Self::Link { children, .. } => children,
             _ => &[],
         }

@@ -57,5 +57,8 @@ pub(crate) fn elements(text: &str) -> Vec<(Range<usize>, Option<String>)> {
         };
         Some((range, mark))
     });
-    marked.chain(addresses(text).map(|address| (address.range, None))).collect()
+    let times = crate::time::all_in(text).map(|(range, _)| range);
+    marked
+        .chain(addresses(text).map(|address| address.range).chain(times).map(|range| (range, None)))
+        .collect()
 }

@@ -23,9 +23,11 @@ pub(crate) fn append(nodes: &mut Vec<Node>, text: &str, names: &mut Names<'_>) {
 pub(crate) fn append_between_links(nodes: &mut Vec<Node>, text: &str, mut names: Option<&mut Names<'_>>) {
     let mut done = 0;
     let keeps_shortcodes = names.as_ref().is_some_and(|names| names.keeps_shortcodes);
-    for (at, sign) in text.match_indices([AT_SIGNS[0], AT_SIGNS[1], ':']) {
+    for (at, sign) in text.match_indices([AT_SIGNS[0], AT_SIGNS[1], ':', '<']) {
         let found = if at < done || sign == ":" && keeps_shortcodes {
             None
+        } else if sign == "<" {
+            crate::time::read(text, at)
         } else if sign == ":" {
             shortcodes(text, at).map(|(emoji, end)| (Node::Text(emoji), end))
         } else if let Some(before) = text[done..at].strip_suffix(SILENCER) {

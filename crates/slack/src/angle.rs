@@ -3,12 +3,16 @@
 use jiff::Timestamp;
 use papo_markup::write;
 
+use crate::date;
+
 /// The meaning of a pair of angle brackets.
 pub(crate) enum Angle<'a> {
     /// The label may be empty.
     Link { address: String, label: &'a str },
-    /// A mention, the name of a channel, or a date.
+    /// A mention, or the name of a channel.
     Text(String),
+    /// The [text](date::text) of a date. The address may be empty.
+    Date { text: String, address: String },
 }
 
 impl<'a> Angle<'a> {
@@ -30,10 +34,8 @@ impl<'a> Angle<'a> {
             Self::Text(format!("@{crowd}"))
         } else if let Some(time) = target.strip_prefix("!date^") {
             let mut parts = time.splitn(3, '^');
-            match (date(parts.next()?, label)?, parts.nth(1)) {
-                (_, Some(address)) if !label.is_empty() => Self::Link { address: decode(address), label },
-                (date, _) => Self::Text(date),
-            }
+            let mut next = || decode(parts.next().unwrap_or_default());
+            Self::Date { text: date::text(&next(), &next(), &decode(label))?, address: next() }
         } else {
             let (scheme, rest) = target.split_once(':')?;
             let has_scheme = rest.starts_with("//") && scheme.bytes().all(|byte| byte.is_ascii_alphabetic());

@@ -15,7 +15,7 @@ use crate::fields::Origin::Hook;
 use crate::fields::TEXT_BYTES;
 use crate::rich_text;
 
-/// Before `<@ana>` or `<!here>`. In code and in plain text the brackets stay, so that no at sign follows the tag.
+/// Before `<@ana>` or `<!here>`. Where the brackets stay, as in plain text, no at sign follows the tag.
 pub(crate) const CALL: char = '\u{fdd0}';
 /// Before other brackets with a label.
 const LABEL: char = '\u{fdd1}';
@@ -71,6 +71,7 @@ pub(crate) fn collect(value: &Value, calls: &mut String) {
             }
         }
         (Value::Array(items), _) => items.iter().for_each(|item| collect(item, calls)),
+        (_, kind) if kind == Some("rich_text_preformatted") || value["style"]["code"] == true => {}
         (_, Some("user" | "usergroup" | "broadcast")) => calls.push_str(&rich_text::words(Hook, value)),
         (Value::Object(fields), kind)
             if kind.is_none_or(|it| {

@@ -1,37 +1,66 @@
-//! Restores code as it was typed. Slack puts angle brackets around addresses and phone numbers even there.
+//! Code in mrkdwn. Slack reads angle brackets even there, and puts them around addresses and phone numbers.
 
-use crate::angle::Angle;
+use papo_markup::time::in_utc;
+
+use crate::angle::{Angle, replace_angles};
+use crate::calls;
 use crate::inline::code_length;
 
 /// Takes Slack's brackets out of all code in a text of mrkdwn. The entities stay.
 pub(crate) fn as_typed(text: &str) -> String {
-    let mut typed = String::new();
+    replace(text, &mut |code| {
+        let mut typed = String::new();
+        push_code(&mut typed, code);
+        typed
+    })
+}
+
+/// Shows the people, handles and channels in a program's code as names that call nobody, and its dates in UTC.
+/// Other brackets may belong to the code.
+pub(crate) fn with_names(text: &str) -> String {
+    replace(text, &mut |code| {
+        replace_angles(&calls::without_tags(code), |angle, inner| {
+            let target = inner.split('|').next()?;
+            let id = target.strip_prefix(['@', '#']).or_else(|| target.strip_prefix("!subteam^"));
+            match angle {
+                Angle::Text(name) if !id?.contains([' ', '/', '=']) => Some(name),
+                Angle::Date { text, .. } => Some(in_utc(&text)),
+                _ => None,
+            }
+        })
+    })
+}
+
+/// Replaces each piece of code in a text of mrkdwn.
+pub(crate) fn replace(text: &str, change: &mut dyn FnMut(&str) -> String) -> String {
+    let mut replaced = String::new();
     let fences = text.matches("```").count();
     for (number, part) in text.split("```").enumerate() {
         if number > 0 {
-            typed += "```";
+            replaced += "```";
         }
         // A fence that is not closed begins a block only at the start of a line.
-        let is_block = number % 2 == 1 && (number < fences || typed == "```" || typed.ends_with("\n```"));
+        let is_block =
+            number % 2 == 1 && (number < fences || replaced == "```" || replaced.ends_with("\n```"));
         if is_block {
-            push_code(&mut typed, part);
+            replaced += &change(part);
         } else {
-            part.split_inclusive('\n').for_each(|line| push_line(&mut typed, line));
+            part.split_inclusive('\n').for_each(|line| push_line(&mut replaced, line, change));
         }
     }
-    typed
+    replaced
 }
 
-fn push_line(typed: &mut String, mut line: &str) {
+fn push_line(replaced: &mut String, mut line: &str, change: &mut dyn FnMut(&str) -> String) {
     while let Some(start) = line.find('`') {
         let inner = line[start..].trim_start_matches('`');
         let opened = line.len() - inner.len();
         let length = code_length(inner, opened - start).unwrap_or(0);
-        *typed += &line[..opened];
-        push_code(typed, &inner[..length]);
+        *replaced += &line[..opened];
+        *replaced += &change(&inner[..length]);
         line = &inner[length..];
     }
-    *typed += line;
+    *replaced += line;
 }
 
 fn push_code(typed: &mut String, code: &str) {
@@ -40,6 +69,7 @@ fn push_code(typed: &mut String, code: &str) {
         *typed += before;
         match Angle::read(brackets) {
             Some((Angle::Text(text), _)) => *typed += &text,
+            Some((Angle::Date { text, .. }, _)) => *typed += &in_utc(&text),
             _ => *typed += typed_address(brackets).unwrap_or(brackets),
         }
     }

@@ -112,6 +112,7 @@ fn collect_words(key: &str, value: &Value, all: &mut Vec<String>) {
 fn without_angles(text: &str) -> String {
     let text = replace_angles(&code::as_typed(text), |angle, _| match angle {
         Angle::Text(text) | Angle::Link { address: text, label: "" } => Some(text),
+        Angle::Date { text, .. } => Some(papo_markup::time::in_utc(&text)),
         Angle::Link { address, label } => Some(format!("{label} ({address})")),
     });
     printable(&decode(&text))

@@ -1,12 +1,12 @@
 //! The ids by which a bot's message mentions people, handles and channels. A `:shortcode:` that only Slack would read rightly counts as
-//! the id of its emoji.
+//! the id of its emoji, and the address of an [`ArchiveLink`] as the id of the address that works.
 
 use std::collections::BTreeSet;
 
 use serde_json::{Map, Value};
 
 use crate::angle::{encode, replace_angles};
-use crate::emoji;
+use crate::{ArchiveLink, code, emoji};
 
 /// The arguments that are shown.
 const SHOWN: [&str; 6] = ["text", "markdown_text", "blocks", "attachments", "fallback", "initial_comment"];
@@ -47,10 +47,16 @@ fn replace(key: &str, value: &mut Value, name_of: &mut dyn FnMut(&str) -> Option
             if PROSE.contains(&key) {
                 *text = emoji::replace_misread(text, name_of);
             }
+            *text = ArchiveLink::replace_all(text, |address, _| name_of(address));
+            *text = code::replace(text, &mut |code| {
+                replace_angles(code, |_, inner| {
+                    let (target, name) = resolve(inner, name_of)?;
+                    Some(format!("{}{name}", &target[..1]))
+                })
+            });
             *text = replace_angles(text, |_, inner| {
-                let target = inner.split('|').next()?.replacen("!subteam^", "@", 1);
-                let name = encode(&name_of(target.strip_prefix(['@', '#']).filter(|id| is_id(id))?)?);
-                // Code and plain text show the brackets, and read better without the id.
+                let (target, name) = resolve(inner, name_of)?;
+                // Plain text shows the brackets, and reads better without the id.
                 let needs_id = !name.starts_with(char::is_alphanumeric) || name.contains('|');
                 Some(if needs_id {
                     format!("<{target}|{name}>")
@@ -74,6 +80,13 @@ fn replace(key: &str, value: &mut Value, name_of: &mut dyn FnMut(&str) -> Option
         }
         _ => {}
     }
+}
+
+/// Returns the id between angle brackets with its `@` or `#`, and its name.
+fn resolve(inner: &str, name_of: &mut dyn FnMut(&str) -> Option<String>) -> Option<(String, String)> {
+    let target = inner.split('|').next()?.replacen("!subteam^", "@", 1);
+    let name = encode(&name_of(target.strip_prefix(['@', '#']).filter(|id| is_id(id))?)?);
+    Some((target, name))
 }
 
 fn is_id(text: &str) -> bool {

@@ -131,6 +131,7 @@ pub(crate) fn code_length(text: &str, backticks: usize) -> Option<usize> {
 fn render(angle: Angle<'_>, before: &str, after: &str, is_markdown: bool) -> String {
     match angle {
         Angle::Text(text) => text,
+        Angle::Date { text, address } => angle::link(&quick::plain(&text), &address),
         Angle::Link { address, label: "" } => {
             write::address(before, &address, after).unwrap_or_else(|| angle::link("", &address))
         }

@@ -201,7 +201,11 @@ fn words(node: &Node) -> String {
     let inner = || node.children().iter().map(words).collect::<String>();
     match node {
         Node::Text(text) | Node::Code { text } | Node::Block { text, .. } => text.clone(),
-        Node::Strong { .. } | Node::Emphasis { .. } | Node::Strike { .. } | Node::Link { .. } => inner(),
+        Node::Strong { .. }
+        | Node::Emphasis { .. }
+        | Node::Strike { .. }
+        | Node::Link { .. }
+        | Node::Time { .. } => inner(),
         _ => format!(" {} ", inner()),
     }
 }

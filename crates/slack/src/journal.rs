@@ -79,7 +79,7 @@ pub fn message(journal: &str) -> Value {
     message
 }
 
-/// A text goes on where it has stopped, and a plan or a task changes in its place.
+/// A text goes on where it has stopped, and a plan or a task changes in its place. As in Slack, a task's details and output go on too.
 fn add(shown: &mut Vec<Chunk>, chunk: Chunk) {
     let position = match &chunk {
         Chunk::MarkdownText { text } if text.is_empty() => return,
@@ -95,14 +95,18 @@ fn add(shown: &mut Vec<Chunk>, chunk: Chunk) {
         (Some(Chunk::PlanUpdate { title: old }), Chunk::PlanUpdate { title }) => *old = title,
         (Some(Chunk::TaskUpdate(old)), Chunk::TaskUpdate(new)) => {
             *old = Task {
-                details: new.details.or(old.details.take()),
-                output: new.output.or(old.output.take()),
+                details: appended(old.details.take(), new.details),
+                output: appended(old.output.take(), new.output),
                 sources: new.sources.or(old.sources.take()),
                 ..new
             };
         }
         (_, chunk) => shown.push(chunk),
     }
+}
+
+fn appended(old: Option<String>, new: Option<String>) -> Option<String> {
+    old.into_iter().chain(new).reduce(|old, new| old + &new)
 }
 
 fn markdown(chunks: &[Chunk]) -> Option<String> {

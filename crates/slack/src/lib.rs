@@ -9,12 +9,14 @@
 
 mod abridge;
 mod angle;
+mod archives;
 mod attachment;
 mod blocks;
 mod body;
 mod calls;
 mod code;
 mod color;
+mod date;
 mod elements;
 pub mod emoji;
 mod encoding;
@@ -41,6 +43,7 @@ mod transcript;
 use thiserror::Error;
 
 pub use crate::angle::encode;
+pub use crate::archives::ArchiveLink;
 use crate::body::VALUES;
 pub use crate::body::{arguments, whole_text};
 pub use crate::encoding::{decompress, guess_encoding};

@@ -32,7 +32,8 @@ pub(crate) fn convert(text: &str, dialect: Dialect) -> String {
         Dialect::Unknown if is_markdown(text) => formatted(text, Dialect::Markdown),
         Dialect::Typed if !text.contains(['*', '_', '~', '`', '<', '>', '&', '#']) => text.to_owned(),
         Dialect::Typed => formatted(&without_dead_links(&code::as_typed(text)), dialect),
-        _ => formatted(text, dialect),
+        Dialect::Slack | Dialect::Unknown => formatted(&code::with_names(text), dialect),
+        Dialect::Markdown => formatted(text, dialect),
     };
     let indentation = markdown.len() - markdown.trim_start().len();
     let first_line = markdown[..indentation].rfind('\n').map_or(0, |at| at + 1);
@@ -48,7 +49,7 @@ pub(crate) fn label(text: &str, address: &str) -> String {
     for (before, link) in between_links(text) {
         words.push_str(&decode(before));
         if let Some((inner, label)) = link {
-            words.push_str(&if label.is_empty() { inner.clone() } else { decode(label) });
+            words.push_str(if label.is_empty() { &inner } else { &label });
             address = if address.is_empty() { inner } else { address };
         }
     }
@@ -66,19 +67,22 @@ fn plain(text: &str) -> String {
     let mut markdown = String::new();
     for (before, link) in between_links(text) {
         markdown.push_str(&quick::plain(&decode(before)));
-        markdown.extend(link.map(|(address, label)| angle::link(&quick::plain(&decode(label)), &address)));
+        markdown.extend(link.map(|(address, label)| angle::link(&quick::plain(&label), &address)));
     }
     markdown
 }
 
-/// Splits a text into parts, each with the address and the label of the link that follows it.
-fn between_links(text: &str) -> Vec<(&str, Option<(String, &str)>)> {
+/// Splits a text into parts, each with the address and the label of the link or the date that follows it.
+fn between_links(text: &str) -> Vec<(&str, Option<(String, String)>)> {
     let (mut parts, mut done) = (Vec::new(), 0);
     for (at, _) in text.match_indices('<') {
-        if let Some((Angle::Link { address, label }, length)) = Angle::read(&text[at..]) {
-            parts.push((&text[done..at], Some((address, label))));
-            done = at + length;
-        }
+        let (link, length) = match Angle::read(&text[at..]) {
+            Some((Angle::Link { address, label }, length)) => ((address, decode(label)), length),
+            Some((Angle::Date { text, address }, length)) => ((address, text), length),
+            Some((Angle::Text(_), _)) | None => continue,
+        };
+        parts.push((&text[done..at], Some(link)));
+        done = at + length;
     }
     parts.push((&text[done..], None));
     parts

@@ -75,6 +75,7 @@ fn convert(
         margin: String::new(),
         marks: Vec::new(),
         is_in_link: false,
+        has_dates: fence_gap.is_empty(),
         names_emoji,
         channel_id: ids.channel,
         listed_name,
@@ -117,6 +118,7 @@ fn is_plain(text: &str) -> bool {
     !(text.contains(['*', '_', '~', '`', '#', AT_SIGNS[0], AT_SIGNS[1]])
         || text.contains("- ")
         || text.contains("://")
+        || text.contains(" UTC {")
         || text.as_bytes().windows(4).any(|bytes| bytes.eq_ignore_ascii_case(b"www.")))
 }
 
@@ -145,6 +147,8 @@ struct Writer<'a> {
     /// The marks of the open emphases.
     marks: Vec<char>,
     is_in_link: bool,
+    /// The importers of other chats do not know Slack's dates, so an export has their words in UTC.
+    has_dates: bool,
     names_emoji: bool,
     channel_id: &'a dyn Fn(&str) -> Option<String>,
     listed_name: &'a dyn Fn(&str) -> Option<String>,
@@ -165,6 +169,9 @@ impl<'a> Writer<'a> {
         match node {
             Node::Text(text) => self.text(text),
             Node::Mention { user, .. } => self.mrkdwn.extend(["<", user, ">"]),
+            Node::Time { timestamp, format, .. } if self.has_dates && !self.is_in_link => {
+                self.mrkdwn.extend(["<!date^", &timestamp.to_string(), "^", format, "|", &node.plain(), ">"]);
+            }
             Node::Break => self.line_break(),
             Node::Rule => self.mrkdwn.push_str(self.line().trim_start_matches(|c| c != '-').trim_end()),
             Node::Strong { children } | Node::Heading { children, .. } => self.emphasis('*', children),

@@ -112,6 +112,10 @@ impl Writer<'_> {
             Node::Emphasis { children } => self.inlines(children, &with("italic")),
             Node::Strike { children } => self.inlines(children, &with("strike")),
             Node::Mention { user, .. } => self.push(mention(user), styles),
+            Node::Time { timestamp, format, .. } => {
+                let date = json!({ "type": "date", "timestamp": timestamp, "format": format, "fallback": node.plain() });
+                self.push(date, styles);
+            }
             Node::Link { href, .. } if node.plain() == *href => {
                 self.push(json!({ "type": "link", "url": href }), styles);
             }

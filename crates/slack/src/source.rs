@@ -123,20 +123,16 @@ impl Source {
     /// Adds its keys to a message for a bot, unless that is a later part.
     pub fn add_to(&self, message: &mut Value) {
         if self.first_ts.is_none() {
-            // Bots that listen for words get those of the blocks, as in Slack.
-            let has_words =
-                self.blocks.is_some() && message["text"].as_str().is_some_and(|text| !are_marks(text));
-            self.add(message, has_words);
+            self.add_to_pressed(message);
         }
     }
 
     /// The same for a message in which something was pressed. A later part then stands for the whole.
     pub fn add_to_pressed(&self, message: &mut Value) {
-        self.add(message, false);
-    }
-
-    /// If the bot has sent no text, `keeps_text` leaves the one that was made of its blocks.
-    fn add(&self, message: &mut Value, keeps_text: bool) {
+        // If the bot has sent no text, bots that listen for words get those of the blocks, as in Slack.
+        let has_words =
+            self.blocks.is_some() && message["text"].as_str().is_some_and(|text| !are_marks(text));
+        let keeps_text = has_words && self.first_ts.is_none();
         let Some(keys) = message.as_object_mut() else { return };
         // Blocks that were made from the stored text would repeat the attachments.
         if self.has_lists() {

@@ -84,6 +84,7 @@ impl Markdown<'_> {
             Node::Paragraph { children }
             | Node::Item { children }
             | Node::Task { children, .. }
+            | Node::Time { children, .. }
             | Node::Cell { children } => self.nodes(children, styles),
             Node::Verbatim { children } => self.nodes(children, &and(Style::Code)),
             Node::Table { align, children } => self.table(children, align),

@@ -6,7 +6,7 @@
 //! | `login` | `/session`, and those of single sign-on | browsers |
 //! | `call` | `/call/` | browsers in a call |
 //! | `api` | `/api/v1/` | programs |
-//! | `slack` | `/api/chat.postMessage` and the like | programs that were written for Slack |
+//! | `slack` | `/api/chat.postMessage` and the like, `/archives/` | programs that were written for Slack |
 //! | `hooks` | `/hooks/` | senders of alerts |
 //! | `scim` | `/scim/` | identity providers |
 //! | `mcp` | `/mcp` | assistants |
@@ -69,6 +69,7 @@ struct Shared {
     /// `None` without LiveKit.
     calls: Option<call::Calls>,
     share_command: Option<String>,
+    page_url: Option<String>,
     exposure: Exposure,
     allowed_names: AllowedNames,
     problems: Arc<ProblemLog>,
@@ -101,6 +102,7 @@ pub(crate) fn router(
         call_url: settings.call_url.clone().map(Arc::new),
         calls: call::Calls::new(settings)?,
         share_command: settings.share_command.clone(),
+        page_url: settings.page_url.clone(),
         exposure: settings.into(),
         allowed_names: AllowedNames::new(settings.page_url.as_deref()),
         problems: Arc::default(),
@@ -120,6 +122,7 @@ pub(crate) fn router(
         .merge(login::routes())
         .merge(call::routes())
         .route("/api/{*rest}", any(serve_api))
+        .merge(slack::archives::routes())
         .route(scim::ROUTE, any(scim::serve))
         .merge(hooks::routes())
         .merge(mcp::routes())

@@ -1,5 +1,6 @@
 use papo_protocol::clock::timestamp;
 use papo_protocol::log::{Entry, Index};
+use papo_protocol::operation::SetControls;
 use papo_protocol::query::{ListScheduled, PAGE_BYTES, QueryReply, ScheduledMessage, ScheduledPage};
 use papo_protocol::{Operation, Refusal};
 
@@ -17,6 +18,7 @@ fn show_scheduled(chat: &ChatState, author: Index, entry: &Entry) -> Option<Sche
     waiting.readdress(&mut logged.0);
     let (channel, dst) = channels::conversation_keys(chat, waiting.conversation);
     let files = waiting.files.iter().filter(|file| chat.files.is_held_upload(**file));
+    let controls = logged.0.additions.as_ref().and_then(|additions| additions.controls.as_ref());
     Some(ScheduledMessage {
         index: entry.index,
         channel,
@@ -28,6 +30,7 @@ fn show_scheduled(chat: &ChatState, author: Index, entry: &Entry) -> Option<Sche
         files: files.filter_map(|file| chat.files.file_info(*file)).collect(),
         created: Some(timestamp::format(entry.first_written().0)),
         continues: waiting.continues,
+        source: controls.and_then(SetControls::source).map(str::to_owned),
         refused: waiting.refusal.map(|refusal| refusal.as_str().to_owned()),
     })
 }
@@ -47,7 +50,8 @@ impl QueryRule for ListScheduled {
             let mut bytes = 0;
             for message in entries.iter().filter_map(|entry| show_scheduled(chat, user, entry)) {
                 bytes += message.message.len() + OVERHEAD * (1 + message.files.len());
-                if bytes > PAGE_BYTES {
+                bytes += message.source.as_ref().map_or(0, String::len);
+                if bytes > PAGE_BYTES && !page.messages.is_empty() {
                     page.next = Some(message.index - 1);
                     break;
                 }

@@ -15,6 +15,7 @@ use super::Refused;
 use crate::admission::body;
 use crate::routes::api::files::WholeText;
 use crate::routes::posting::{self, Additions};
+use crate::routes::slack::archives;
 use crate::routes::{Web, refused};
 
 /// The headers that are the same in every attempt of one delivery.
@@ -26,6 +27,8 @@ pub(super) struct Delivery<'a> {
     pub(super) web: &'a Web,
     pub(super) token: &'a str,
     pub(super) headers: &'a HeaderMap,
+    /// The address of the page, as the sender reaches it.
+    pub(super) root: &'a str,
     /// The body, decompressed.
     pub(super) body: Bytes,
     pub(super) message: Message,
@@ -84,7 +87,7 @@ impl Delivery<'_> {
         let operation = SendToChannel {
             // The servidor puts the hook's channel here.
             channel: "hook".into(),
-            message: text.into(),
+            message: archives::replace_in(self.web, self.root, text).into(),
             extensions: Extensions {
                 color,
                 files: file.into_iter().map(Into::into).collect(),

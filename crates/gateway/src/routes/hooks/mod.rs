@@ -23,7 +23,7 @@ pub(super) use self::wrong_tokens::WrongTokens;
 use super::language::Language;
 use super::{Web, status};
 use crate::admission::body::{self, NO_MEMORY, Unread};
-use crate::admission::visit::Visitor;
+use crate::admission::visit::{Visit, Visitor};
 use crate::memory::Lease;
 
 const PATH: &str = "/hooks";
@@ -65,7 +65,8 @@ async fn serve(
                 // Mattermost also finds the form in the address.
                 let query = uri.query().filter(|_| body.is_empty());
                 let body = query.map_or(body, |query| query.to_owned().into());
-                deliver(&web, visitor.home, token, &headers, body, &lease).await
+                let root = Visit::new(web.exposure, &headers, &uri).root();
+                deliver(&web, visitor.home, token, &headers, &root, body, &lease).await
             }
             Err(unread) => Err(Refused::Unread(unread)),
         },
@@ -114,6 +115,7 @@ async fn deliver(
     home: Home,
     token: &str,
     headers: &HeaderMap,
+    root: &str,
     body: Bytes,
     lease: &Lease,
 ) -> Result<(), Refused> {
@@ -121,7 +123,7 @@ async fn deliver(
     let (message, body) =
         body::parse_in_turn(&web.memory, move || read(&head, body)).await.map_err(Refused::Chat)??;
     lease.set(body.len() + message.whole_text.as_ref().map_or(0, String::len));
-    match (Delivery { web, token, headers, body, message }).publish().await {
+    match (Delivery { web, token, headers, root, body, message }).publish().await {
         Ok(()) => {
             web.wrong_tokens.trust(token);
             Ok(())

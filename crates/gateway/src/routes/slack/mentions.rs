@@ -5,6 +5,7 @@ use std::collections::{BTreeSet, HashMap};
 use papo_client::query::{ChannelId, PAGE_ITEMS};
 use serde_json::Map;
 
+use super::archives;
 use super::call::Caller;
 use super::error::Error;
 use super::ids::Conversation;
@@ -19,7 +20,7 @@ pub(super) async fn names_of(
     ids: &BTreeSet<String>,
     readers: Option<&str>,
 ) -> Result<HashMap<String, String>, Error> {
-    let mut names = HashMap::new();
+    let mut names = archives::addresses_of(caller, ids).await?;
     if !caller.has_slack_ids {
         return Ok(names);
     }

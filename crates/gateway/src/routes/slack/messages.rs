@@ -2,8 +2,8 @@
 
 use papo_client::query::{Lookup, PresentMessage};
 use papo_client::{Failure, Reason, Refusal};
-use papo_markup::OMISSION;
 use papo_protocol::FileId;
+use papo_protocol::log::Index;
 use papo_protocol::wire::names;
 use papo_slack::{LongMessage, PayloadError};
 use serde_json::{Value, json};
@@ -13,6 +13,7 @@ use super::error::Error;
 use super::ids::{Conversation, Timestamp};
 use super::names::Place;
 use super::parts::{ATTEMPTS, Destination, Purpose, StoredParts, Writer, is};
+use super::shapes::Surroundings;
 use super::{reading, shapes, uploads};
 use crate::admission::body;
 use crate::routes::api::files::WholeText;
@@ -80,10 +81,7 @@ pub(super) async fn send(call: &Call<'_>, place: &Place, files: &[FileId]) -> Re
         // Other words would say that nothing was stored.
         return Err(if error.may_pass() { error.named("fatal_error") } else { error });
     }
-    let mut answer = describe(call, place, &ts);
-    if to.reply_to.is_some() {
-        answer["message"]["thread_ts"] = call.arguments.get("thread_ts").into();
-    }
+    let answer = describe(call, place, sent.index, &ts).await;
     Ok(writer.with_warnings(answer))
 }
 
@@ -148,10 +146,8 @@ pub(super) async fn update_at(call: &Call<'_>, place: &Place, ts: &str, kept: Ke
         }
         stored = StoredParts::read(call, target.index).await?;
     }
-    let mut answer = describe(call, place, &Timestamp::text_of_link(&stored.first().message.link));
-    if answer["message"]["text"] == OMISSION {
-        answer["message"]["text"] = stored.text().into();
-    }
+    let first = &stored.first().message;
+    let mut answer = describe(call, place, first.index, &Timestamp::text_of_link(&first.link)).await;
     answer["text"] = answer["message"]["text"].clone();
     Ok(writer.with_warnings(answer))
 }
@@ -199,19 +195,26 @@ pub(super) async fn permalink(call: &Call<'_>) -> Result<Value, Error> {
     Ok(json!({ "channel": place.id(), "permalink": reading::permalink(call, &target) }))
 }
 
-/// The answer to a call whose message has this `ts`.
-pub(super) fn describe(call: &Call<'_>, place: &Place, ts: &str) -> Value {
-    let message = call.arguments.message.as_ref();
-    let text = message.map(LongMessage::text).unwrap_or_default();
-    let mut answer =
-        json!({ "channel": place.id(), "ts": ts, "message": { "type": "message", "ts": ts, "text": text } });
-    if place.names.has_slack_ids {
-        shapes::add_author(&mut answer["message"], place.names.own(), true, &place.names);
-        if let Some(message) = message {
-            message.source.add_to(&mut answer["message"]);
-        }
-    }
-    answer
+/// The answer to a call that has written this message. A failed read must not make its sender repeat it.
+pub(super) async fn describe(call: &Call<'_>, place: &Place, index: Index, ts: &str) -> Value {
+    let shown =
+        Box::pin(reading::show_written(call, place, index)).await.ok().flatten().unwrap_or_else(|| {
+            let written = call.arguments.message.as_ref();
+            let message = PresentMessage {
+                user: place.names.own().to_owned(),
+                bot: true,
+                message: Some(written.map(LongMessage::text).unwrap_or_default()),
+                link: Timestamp::parse(ts)
+                    .filter(|_| !ts.is_empty())
+                    .map(Timestamp::link)
+                    .unwrap_or_default(),
+                ..PresentMessage::default()
+            };
+            let around =
+                Surroundings { source: written.map(|written| &written.source), ..Surroundings::default() };
+            shapes::message(&message, around, &place.names, &call.root)
+        });
+    json!({ "channel": place.id(), "ts": ts, "message": shown })
 }
 
 pub(super) async fn target(call: &Call<'_>, place: &Place, ts: &str) -> Result<PresentMessage, Error> {

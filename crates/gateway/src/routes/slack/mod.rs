@@ -2,6 +2,7 @@
 //!
 //! Each method becomes requests of Papo's own API under the sender's token, so it has no rights or limits of its own.
 
+pub(super) mod archives;
 mod arguments;
 mod assistant;
 mod call;

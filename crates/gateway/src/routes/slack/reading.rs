@@ -1,14 +1,16 @@
 //! Fetches what stored messages need to have Slack's form: ids, the roots of their threads, and what their bots have sent.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 
 use papo_client::query::{LookedUp, Lookup, PAGE_ITEMS, PresentMessage};
 use papo_protocol::log::{Index, NameKind};
-use serde_json::{Value, json};
+use papo_slack::Source;
+use serde_json::Value;
 
 use super::call::{Call, Caller};
 use super::ids::Conversation;
 use super::names::{Names, Place};
+use super::shapes::Surroundings;
 use super::{shapes, sources};
 use crate::routes::refused::Refused;
 
@@ -43,60 +45,70 @@ pub(super) async fn show_in(
     place: &Place,
     messages: &[PresentMessage],
 ) -> Result<Vec<Value>, Refused> {
-    let mut all = show(call, &mut place.names.clone(), messages).await?;
-    for (shown, _) in all.iter_mut().zip(messages).filter(|(_, message)| message.pinned) {
-        shown["pinned_to"] = json!([place.id()]);
+    let id = place.id();
+    let placed: Vec<_> = messages.iter().map(|message| (message, id.clone())).collect();
+    show(call, &mut place.names.clone(), &placed).await
+}
+
+/// Shows messages, each with the id of its conversation.
+pub(super) async fn show(
+    call: &Call<'_>,
+    names: &mut Names,
+    messages: &[(&PresentMessage, String)],
+) -> Result<Vec<Value>, Refused> {
+    let of_bots =
+        messages.iter().filter(|(message, _)| message.bot).map(|(message, _)| message.index).collect();
+    let sent = sources::of(call, of_bots).await?;
+    let mut all = show_with(call, names, messages, &sent).await?;
+    if !call.arguments.is_set("include_all_metadata") {
+        for metadata in all.iter_mut().filter_map(|shown| shown.get_mut("metadata")?.as_object_mut()) {
+            metadata.remove("event_payload");
+        }
     }
     Ok(all)
 }
 
-pub(super) async fn show(
+/// Shows the message that a call has just written. The first part of a long one stands for the whole.
+pub(super) async fn show_written(
     call: &Call<'_>,
+    place: &Place,
+    index: Index,
+) -> Result<Option<Value>, Refused> {
+    let Some(LookedUp { mut message, .. }) = look_up(call, &[index]).await?.pop() else { return Ok(None) };
+    let written = call.arguments.message.as_ref();
+    if let Some(long) = written.filter(|written| written.parts.len() > 1) {
+        message.message = Some(long.text());
+    }
+    let sent = written.map(|written| (index, written.source.clone())).into_iter().collect();
+    Ok(show_with(call, &mut place.names.clone(), &[(&message, place.id())], &sent).await?.pop())
+}
+
+async fn show_with(
+    caller: &Caller,
     names: &mut Names,
-    messages: &[PresentMessage],
+    placed: &[(&PresentMessage, String)],
+    sent: &HashMap<Index, Source>,
 ) -> Result<Vec<Value>, Refused> {
-    let mut roots: BTreeMap<_, _> = messages.iter().map(|message| (message.index, message)).collect();
+    let messages = || placed.iter().map(|(message, _)| *message);
+    let mut roots: BTreeMap<_, _> = messages().map(|message| (message.index, message)).collect();
     // Slack names a thread by the time of its root, which may be on another page.
-    let mut missing: Vec<_> = messages
-        .iter()
-        .filter_map(|message| message.reply_to)
-        .filter(|root| !roots.contains_key(root))
-        .collect();
+    let mut missing: Vec<_> =
+        messages().filter_map(|message| message.reply_to).filter(|root| !roots.contains_key(root)).collect();
     missing.dedup();
-    let fetched = look_up(call, &missing).await?;
+    let fetched = look_up(caller, &missing).await?;
     roots.extend(fetched.iter().map(|root| (root.message.index, &root.message)));
 
-    let mut users: Vec<_> = roots.values().copied().flat_map(shapes::users_in).collect();
-    users.extend(messages.iter().flat_map(|message| message.repliers.clone().unwrap_or_default()));
-    names.add(call, NameKind::User, users).await?;
-    let channels = messages.iter().flat_map(shapes::channels_in).take(PAGE_ITEMS).collect();
-    names.add(call, NameKind::Channel, channels).await?;
-    let of_bots: Vec<_> =
-        messages.iter().filter(|message| message.bot).map(|message| message.index).collect();
-    let sent = sources::of(call, of_bots).await?;
+    let users =
+        roots.values().copied().flat_map(shapes::users_in).filter(|user| user != names.own()).collect();
+    names.add(caller, NameKind::User, users).await?;
+    let channels = messages().flat_map(shapes::channels_in).take(PAGE_ITEMS).collect();
+    names.add(caller, NameKind::Channel, channels).await?;
 
-    let shown = messages.iter().map(|message| {
+    let shown = placed.iter().map(|(message, conversation)| {
         let root = message.reply_to.and_then(|root| roots.get(&root));
-        let mut shown = shapes::message(message, root.map(|root| root.link.as_str()), names, &call.root);
-        if let Some(root) = root {
-            shown["parent_user_id"] = names.user(&root.user).into();
-        }
-        if let Some(repliers) = message.repliers.as_ref().filter(|_| message.replies > 0) {
-            shown["reply_users"] = repliers.iter().map(|user| names.user(user)).collect();
-            shown["reply_users_count"] = repliers.len().into();
-        }
-        if let Some(source) = sent.get(&message.index) {
-            sources::add(&mut shown, source);
-        }
-        if let Some(Value::Object(metadata)) = shown.get_mut("metadata")
-            && !call.arguments.is_set("include_all_metadata")
-        {
-            metadata.remove("event_payload");
-        }
-        if message.message.is_none() {
-            shown["subtype"] = "tombstone".into();
-        }
-        shown
+        let thread = root.map(|root| (root.link.as_str(), root.user.as_str()));
+        let around = Surroundings { conversation, thread, source: sent.get(&message.index) };
+        shapes::message(message, around, names, &caller.root)
     });
     Ok(shown.collect())
 }

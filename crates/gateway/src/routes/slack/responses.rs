@@ -4,18 +4,19 @@ use std::time::{Duration, SystemTime};
 
 use axum::body::Bytes;
 use axum::http::request::Parts;
-use axum::http::{HeaderMap, StatusCode};
+use axum::http::{HeaderMap, HeaderName, HeaderValue, StatusCode};
 use papo_client::Refusal;
 use papo_client::operation::Acknowledge;
-use papo_client::query::ShowEphemeral;
+use papo_client::query::{BotEventKind, ShowEphemeral};
 use papo_protocol::log::Index;
+use papo_protocol::wire::limits::MESSAGE_BYTES;
 use papo_protocol::{ANSWER_TIME, InteractionKind};
 use papo_slack::PayloadError;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep};
 
-use super::arguments::Arguments;
+use super::arguments::{Arguments, JSON};
 use super::call::{Call, Caller, media_type};
 use super::error::Error;
 use super::ids::{Conversation, Timestamp};
@@ -57,6 +58,9 @@ pub(in crate::routes) struct ResponseTicket {
     /// In Slack, the answer to a press replaces its message unless it says otherwise. Bots without settings must ask for that.
     #[serde(default)]
     replaces_by_default: bool,
+    /// The name of the command. Its text stays between the person and the bot.
+    #[serde(default)]
+    command: Option<String>,
 }
 
 impl ResponseTicket {
@@ -73,6 +77,7 @@ impl ResponseTicket {
             interaction: event.index,
             person: Some(names.user(&event.user)),
             replaces_by_default: has_slack_ids && item.has_settings && is_press,
+            command: event.name.clone().filter(|_| event.service == BotEventKind::RunCommand),
             is_submission: kind == Some(InteractionKind::Submit),
             conversation: Conversation::of(event).map(|conversation| names.conversation(conversation)),
             thread_ts: event.thread.as_ref().map(|root| Timestamp::text_of_link(&root.link)),
@@ -96,8 +101,7 @@ impl ResponseTicket {
             let call =
                 Call::parse(caller, &headers, "", body, "application/json", |answer| self.readers(answer))
                     .await?;
-            // A bare `response_type` only asks Slack to show the command.
-            if call.arguments.message.is_none() {
+            if call.arguments.message.is_none() && !is_public(&call.arguments) {
                 return Ok(());
             }
             self.respond(call, self.original).await
@@ -134,7 +138,7 @@ impl ResponseTicket {
     /// Who gets an answer.
     fn readers(&self, answer: &Arguments) -> Option<String> {
         let replaces_stored = self.ts.is_some() && self.replaces(answer);
-        let is_stored = replaces_stored || answer.get("response_type") == Some("in_channel");
+        let is_stored = replaces_stored || is_public(answer);
         self.conversation.clone().filter(|_| is_stored).or_else(|| self.person.clone())
     }
 
@@ -148,7 +152,7 @@ impl ResponseTicket {
         let replaces = self.replaces(&call.arguments);
         let deletes = call.arguments.is_set("delete_original");
         let stored = self.conversation.as_deref().zip(self.ts.as_deref()).filter(|_| replaces || deletes);
-        let is_public = call.arguments.get("response_type") == Some("in_channel");
+        let is_public = is_public(&call.arguments);
         if let Some((conversation, ts)) = stored {
             let place = Place::find(&call, conversation).await?;
             if !deletes {
@@ -158,14 +162,37 @@ impl ResponseTicket {
         } else if deletes || replaces && is_public {
             call.ask(self.ephemeral(self.original)).await?;
         }
+        let command = self.command.as_deref().filter(|_| is_public);
+        if let Some(command) = command {
+            Box::pin(self.post_command(&call, command)).await?;
+        }
         if call.arguments.message.is_none() {
-            return if deletes { Ok(()) } else { Err(PayloadError::NoText.into()) };
+            return if deletes || command.is_some() { Ok(()) } else { Err(PayloadError::NoText.into()) };
         }
         if is_public && self.post(&call).await? {
             return Ok(());
         }
         let id = if replaces { self.original } else { new_id };
         Ok(show(&call, self.ephemeral(id)).await?)
+    }
+
+    /// Shows who has run which command, once for all its public answers.
+    async fn post_command(&self, caller: &Caller, command: &str) -> Result<(), Error> {
+        let Some(person) = &self.person else { return Ok(()) };
+        let line = json!({ "type": "mrkdwn", "text": format!("<@{person}> `/{command}`") });
+        let body =
+            json!({ "blocks": [{ "type": "context", "elements": [line] }], "thread_ts": self.thread_ts });
+        let key = HeaderValue::from_str(&format!("command-{}-{}", self.interaction, self.original));
+        let headers: HeaderMap =
+            key.into_iter().map(|key| (HeaderName::from_static("idempotency-key"), key)).collect();
+        let readers = |_: &Arguments| self.conversation.clone();
+        let mut call =
+            Call::parse(caller.clone(), &headers, "", body.to_string().into(), JSON, readers).await?;
+        // The layout still shows the person, who needs no notification of their own command.
+        for part in call.arguments.message.iter_mut().flat_map(|message| &mut message.parts) {
+            part.text = papo_markup::silence(&part.text, &[], MESSAGE_BYTES);
+        }
+        self.post(&call).await.map(drop)
     }
 
     /// Returns false if the bot may not post there. The person who asked should get the answer all the same.
@@ -177,6 +204,10 @@ impl ResponseTicket {
             result => Ok(result.is_ok()),
         }
     }
+}
+
+fn is_public(answer: &Arguments) -> bool {
+    answer.get("response_type") == Some("in_channel")
 }
 
 /// Serves a `response_url`. Its clients look only at the status.

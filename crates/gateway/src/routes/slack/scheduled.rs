@@ -2,14 +2,17 @@
 //!
 //! If the coordinator fails at the moment of sending, the message may appear as text, without its buttons and metadata.
 
+use std::cell::RefCell;
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use papo_client::operation::{ScheduleFields, ScheduleMessage, ScheduledAdditions, Unschedule};
-use papo_client::query::{FindIds, Limit, ListScheduled, PAGE_ITEMS, ScheduledMessage};
+use papo_client::query::{Limit, ListScheduled, PAGE_ITEMS, PresentMessage, ScheduledMessage};
 use papo_client::{Failure, Refusal};
-use papo_protocol::log::Index;
+use papo_protocol::log::{Index, NameKind};
 use papo_protocol::wire::names;
-use papo_slack::PayloadError;
+use papo_service::contain_panic;
+use papo_slack::{PayloadError, Source};
 use serde_json::{Value, json};
 
 use super::call::Call;
@@ -17,16 +20,19 @@ use super::error::Error;
 use super::ids::{Conversation, Timestamp};
 use super::names::Names;
 use super::parts::{Destination, Purpose, Writer};
+use super::shapes::Surroundings;
 use super::{messages, shapes};
 
 /// How far ahead Slack schedules.
 const HORIZON: Duration = Duration::from_hours(120 * 24);
 /// The first part of a long text must wait until the others are scheduled, or they would not belong to it.
 const LEAD_MICROS: i64 = 3_000_000;
+/// The most words of a page that are looked up as names.
+const MAX_NAMES: usize = 2000;
 
 pub(super) async fn schedule(call: &Call<'_>) -> Result<Value, Error> {
     let place = call.place().await?;
-    call.arguments.message.as_ref().ok_or(PayloadError::NoText)?;
+    let written = call.arguments.message.as_ref().ok_or(PayloadError::NoText)?;
     messages::require_whole(call)?;
     let at = time_in(call, "post_at")?.ok_or_else(|| Error::bad_argument("post_at"))?;
     if at.seconds() > Timestamp::now().seconds() + HORIZON.as_secs() {
@@ -38,6 +44,9 @@ pub(super) async fn schedule(call: &Call<'_>) -> Result<Value, Error> {
     }
     let mut writer = Writer::new(call, Purpose::Post);
     let to = messages::destination(call, &place, &mut writer).await?;
+    let text = written.text();
+    let names =
+        names_for(call, &[ScheduledMessage { message: text.clone(), ..ScheduledMessage::default() }]).await?;
     let now = Timestamp::now();
     let is_imminent = at.micros().abs_diff(now.micros()) < LEAD_MICROS.unsigned_abs();
     let at = if is_imminent && writer.parts().len() > 1 { now.shifted(LEAD_MICROS) } else { at };
@@ -52,13 +61,11 @@ pub(super) async fn schedule(call: &Call<'_>) -> Result<Value, Error> {
             return Err(error);
         }
     }
-    let mut message = messages::describe(call, &place, "")["message"].take();
-    message.as_object_mut().and_then(|keys| keys.remove("ts"));
     Ok(writer.with_warnings(json!({
         "channel": place.id(),
         "scheduled_message_id": id_of(first, at),
         "post_at": at.seconds(),
-        "message": message,
+        "message": show(call, text, Some(&written.source), &names),
     })))
 }
 
@@ -142,11 +149,8 @@ pub(super) async fn list(call: &Call<'_>) -> Result<Value, Error> {
             break;
         }
     }
-    let channels = found.iter().filter_map(|message| message.channel.as_deref()).map(Into::into).collect();
-    let users = found.iter().filter_map(|message| message.dst.as_deref()).map(Into::into).collect();
-    let known = call.ask(FindIds { users, channels, ids: Vec::new() }).await?.ids;
-    let names = Names { known, ..call.names() };
-    let listed: Vec<_> = found.iter().map(|message| describe(message, &names)).collect();
+    let names = names_for(call, &found).await?;
+    let listed: Vec<_> = found.iter().map(|message| describe(call, message, &names)).collect();
     Ok(shapes::with_cursor(json!({ "scheduled_messages": listed }), after))
 }
 
@@ -155,13 +159,52 @@ fn conversation_of(message: &ScheduledMessage) -> Conversation<'_> {
     message.channel.as_deref().map_or(person, Conversation::Channel)
 }
 
-fn describe(message: &ScheduledMessage, names: &Names) -> Value {
+/// The chat finds the mentions of a message only when it sends it. So this looks up whatever may be a name.
+async fn names_for(call: &Call<'_>, messages: &[ScheduledMessage]) -> Result<Names, Error> {
+    let mut users: Vec<_> = messages.iter().filter_map(|message| message.dst.clone()).collect();
+    let mut channels: Vec<_> = messages.iter().filter_map(|message| message.channel.clone()).collect();
+    let texts = || messages.iter().map(|message| message.message.as_str());
+    users.extend(texts().flat_map(possible_mentions).take(MAX_NAMES));
+    let linked = texts().filter_map(|text| contain_panic("markdown", || papo_slack::channel_names(text)));
+    channels.extend(linked.flatten().take(MAX_NAMES));
+    // A plain token needs no ids, but they show which names exist.
+    let mut names = Names { has_slack_ids: true, known: call.own_ids().await? };
+    names.add(call, NameKind::User, users).await?;
+    names.add(call, NameKind::Channel, channels).await?;
+    Ok(Names { known: names.known, ..call.names() })
+}
+
+fn possible_mentions(text: &str) -> BTreeSet<String> {
+    let find = || {
+        let tried = RefCell::new(BTreeSet::new());
+        papo_markup::mentions(text, |name| {
+            tried.borrow_mut().insert(name.to_owned());
+            None::<()>
+        });
+        tried.into_inner()
+    };
+    contain_panic("markdown", find).unwrap_or_default()
+}
+
+fn show(call: &Call<'_>, text: String, source: Option<&Source>, names: &Names) -> Value {
+    let known = names.known.users.iter().chain(&names.known.handles);
+    let message = PresentMessage {
+        user: names.own().to_owned(),
+        bot: true,
+        message: Some(text),
+        mentions: known.map(|known| known.user.clone()).collect(),
+        ..PresentMessage::default()
+    };
+    shapes::message(&message, Surroundings { source, ..Surroundings::default() }, names, &call.root)
+}
+
+fn describe(call: &Call<'_>, message: &ScheduledMessage, names: &Names) -> Value {
     let at = Timestamp::of_time(&message.at);
-    json!({
-        "id": id_of(message.index, at),
-        "channel_id": names.conversation(conversation_of(message)),
-        "post_at": at.seconds(),
-        "date_created": message.created.as_deref().map_or(at, Timestamp::of_time).seconds(),
-        "text": shapes::mrkdwn(&message.message, &[], names),
-    })
+    let source = message.source.as_deref().map(Source::parse);
+    let mut shown = show(call, message.message.clone(), source.as_ref(), names);
+    shown["id"] = id_of(message.index, at).into();
+    shown["channel_id"] = names.conversation(conversation_of(message)).into();
+    shown["post_at"] = at.seconds().into();
+    shown["date_created"] = message.created.as_deref().map_or(at, Timestamp::of_time).seconds().into();
+    shown
 }

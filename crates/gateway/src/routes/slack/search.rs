@@ -103,7 +103,8 @@ async fn show(call: &Call<'_>, hits: &[Index]) -> Result<Vec<Value>, Error> {
     names.add(call, NameKind::Channel, found.iter().filter_map(|hit| hit.channel.clone()).collect()).await?;
     names.has_slack_ids = call.has_slack_ids;
     names.add(call, NameKind::User, found.iter().filter_map(|hit| hit.with.clone()).collect()).await?;
-    let messages: Vec<_> = found.iter().map(|hit| hit.message.clone()).collect();
+    let messages: Vec<_> =
+        found.iter().map(|hit| (&hit.message, names.conversation(reading::conversation_of(hit)))).collect();
     let mut matches = reading::show(call, &mut names, &messages).await?;
     for (shown, hit) in matches.iter_mut().zip(&found) {
         let channel = hit.channel.as_ref().and_then(|name| names.channel(name));

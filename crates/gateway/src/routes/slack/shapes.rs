@@ -5,8 +5,8 @@ use std::panic::AssertUnwindSafe;
 use papo_client::query::PresentMessage;
 use papo_protocol::{FileId, FileInfo};
 use papo_service::contain_panic;
-use papo_slack::Ids;
 pub(super) use papo_slack::emoji::name as emoji_name;
+use papo_slack::{Ids, Source};
 use serde_json::{Value, json};
 
 use super::ids::{Conversation, Timestamp};
@@ -15,7 +15,8 @@ use crate::routes::api::files::PATH;
 
 /// The accounts whose ids [`message`] needs.
 pub(super) fn users_in(message: &PresentMessage) -> impl Iterator<Item = String> {
-    [&message.user].into_iter().chain(&message.mentions).chain(message.reactions.values().flatten()).cloned()
+    let others = message.reactions.values().chain(&message.repliers).flatten();
+    [&message.user].into_iter().chain(&message.mentions).chain(others).cloned()
 }
 
 /// The channels whose ids [`message`] needs.
@@ -24,31 +25,40 @@ pub(super) fn channels_in(message: &PresentMessage) -> Vec<String> {
     contain_panic("markdown", || papo_slack::channel_names(text)).unwrap_or_default()
 }
 
-/// `thread` is the link of the message's root, and `root` the address of the page.
-pub(super) fn message(message: &PresentMessage, thread: Option<&str>, names: &Names, root: &str) -> Value {
-    let ts = Timestamp::text_of_link(&message.link);
+/// What Slack tells about a message, and the message itself lacks.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Surroundings<'a> {
+    /// The id of its conversation.
+    pub(super) conversation: &'a str,
+    /// The link and the author of its thread's root, if it is a reply.
+    pub(super) thread: Option<(&'a str, &'a str)>,
+    /// What its bot has sent.
+    pub(super) source: Option<&'a Source>,
+}
+
+/// The one form of a message in all events and answers. `root` is the address of the page.
+pub(super) fn message(
+    message: &PresentMessage,
+    around: Surroundings<'_>,
+    names: &Names,
+    root: &str,
+) -> Value {
     let markdown = message.message.as_deref().unwrap_or_default();
-    let mut shown =
-        json!({ "type": "message", "ts": ts, "text": mrkdwn(markdown, &message.mentions, names) });
+    let mut shown = json!({ "type": "message", "text": mrkdwn(markdown, &message.mentions, names) });
+    if let Some(ts) = Timestamp::of_link(&message.link) {
+        shown["ts"] = ts.to_string().into();
+    }
     if names.has_slack_ids
         && let Some(block) =
             convert(&message.mentions, names, |ids| papo_slack::to_rich_text(markdown, ids)).flatten()
     {
         shown["blocks"] = vec![block].into();
     }
-    add_author(&mut shown, &message.user, message.bot, names);
-    if !message.bot {
-        shown["client_msg_id"] = message.link.as_str().into();
+    if let Some(source) = around.source.filter(|_| names.has_slack_ids) {
+        source.add_to(&mut shown);
     }
-    if let Some(link) = thread {
-        shown["thread_ts"] = Timestamp::text_of_link(link).into();
-    } else if message.replies > 0 {
-        shown["thread_ts"] = ts.into();
-        shown["reply_count"] = message.replies.into();
-        if let Some(last) = &message.last_reply {
-            shown["latest_reply"] = Timestamp::of_time(&last.timestamp).to_string().into();
-        }
-    }
+    add_author(&mut shown, message, names);
+    add_thread(&mut shown, message, around.thread, names);
     if let Some(edited) = &message.edited {
         shown["edited"] = json!({ "user": shown["user"], "ts": Timestamp::of_time(edited).to_string() });
     }
@@ -63,6 +73,12 @@ pub(super) fn message(message: &PresentMessage, thread: Option<&str>, names: &Na
     if message.also_to_channel {
         shown["subtype"] = "thread_broadcast".into();
     }
+    if message.message.is_none() {
+        shown["subtype"] = "tombstone".into();
+    }
+    if message.pinned {
+        shown["pinned_to"] = json!([around.conversation]);
+    }
     if !message.reactions.is_empty() {
         let reactions = message.reactions.iter().map(|(emoji, users)| {
             let users: Vec<_> = users.iter().map(|user| names.user(user)).collect();
@@ -74,21 +90,42 @@ pub(super) fn message(message: &PresentMessage, thread: Option<&str>, names: &Na
 }
 
 /// Without `bot_id`, a bot would take its own messages for somebody else's.
-pub(super) fn add_author(message: &mut Value, user: &str, is_bot: bool, names: &Names) {
-    message["user"] = names.user(user).into();
+fn add_author(shown: &mut Value, message: &PresentMessage, names: &Names) {
+    let user = &message.user;
+    shown["user"] = names.user(user).into();
     if names.has_slack_ids {
-        message["team"] = names.team().into();
+        shown["team"] = names.team().into();
     }
-    if is_bot {
-        message["bot_id"] = names.bot(user).into();
-        message["app_id"] = names.app(user).into();
-        message["bot_profile"] =
-            json!({ "id": message["bot_id"], "app_id": message["app_id"], "name": user });
+    if message.bot {
+        shown["bot_id"] = names.bot(user).into();
+        shown["app_id"] = names.app(user).into();
+        shown["bot_profile"] = json!({ "id": shown["bot_id"], "app_id": shown["app_id"], "name": user });
+    } else {
+        shown["client_msg_id"] = message.link.as_str().into();
+    }
+}
+
+fn add_thread(shown: &mut Value, message: &PresentMessage, thread: Option<(&str, &str)>, names: &Names) {
+    if let Some((link, user)) = thread {
+        shown["thread_ts"] = Timestamp::text_of_link(link).into();
+        shown["parent_user_id"] = names.user(user).into();
+    }
+    if message.replies == 0 {
+        return;
+    }
+    shown["thread_ts"] = Timestamp::text_of_link(&message.link).into();
+    shown["reply_count"] = message.replies.into();
+    if let Some(last) = &message.last_reply {
+        shown["latest_reply"] = Timestamp::of_time(&last.timestamp).to_string().into();
+    }
+    if let Some(repliers) = &message.repliers {
+        shown["reply_users"] = repliers.iter().map(|user| names.user(user)).collect();
+        shown["reply_users_count"] = repliers.len().into();
     }
 }
 
 /// A text that makes the parser panic goes as it was typed, or the bot would never get past it.
-pub(super) fn mrkdwn(markdown: &str, mentions: &[String], names: &Names) -> String {
+fn mrkdwn(markdown: &str, mentions: &[String], names: &Names) -> String {
     let converted = convert(mentions, names, |ids| {
         if names.has_slack_ids {
             papo_slack::to_app_mrkdwn(markdown, ids)

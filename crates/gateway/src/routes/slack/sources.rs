@@ -12,9 +12,12 @@ use super::ids::Timestamp;
 use crate::routes::refused::Refused;
 
 /// The sources of those of the messages that have one. A plain token gets none.
-pub(super) async fn of(caller: &Caller, messages: Vec<Index>) -> Result<HashMap<Index, String>, Refused> {
+pub(super) async fn of(caller: &Caller, messages: Vec<Index>) -> Result<HashMap<Index, Source>, Refused> {
     let found = if caller.has_slack_ids { read(caller, messages).await? } else { Vec::new() };
-    Ok(found.into_iter().filter_map(|message| Some((message.index, message.source?))).collect())
+    Ok(found
+        .into_iter()
+        .filter_map(|message| Some((message.index, Source::parse(&message.source?))))
+        .collect())
 }
 
 /// The coordinator answers this, so later reads see all that was confirmed at other gateways.
@@ -29,11 +32,7 @@ pub(super) async fn read(caller: &Caller, mut messages: Vec<Index>) -> Result<Ve
     Ok(found)
 }
 
-pub(super) fn add(message: &mut Value, source: &str) {
-    Source::parse(source).add_to(message);
-}
-
-/// The same for a message in which something was pressed. A later part gets the `ts` and the blocks of the whole.
+/// Completes a message in which something was pressed. A later part gets the `ts` and the blocks of the whole.
 pub(super) fn add_pressed(message: &mut Value, source: &str) {
     Source::parse(source).add_to_pressed(message);
 }

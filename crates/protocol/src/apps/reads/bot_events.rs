@@ -138,7 +138,8 @@ pub struct BotEvent {
     /// The other person of the bot's private conversation.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub with: Option<String>,
-    /// The message that it concerns, with its present text. Its reactions, replies and pin may be left out.
+    /// The message that it concerns, with its present text. For a new message, a reaction or a deletion, its reactions,
+    /// replies and pin may be left out.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub about: Option<PresentMessage>,
     /// The thread in which it happened.
@@ -203,6 +204,9 @@ pub struct ThreadRoot {
     /// All of it, if the reply was also sent to the conversation.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub message: Option<PresentMessage>,
+    /// What its bot has stored with its controls, in the same case.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub blocks: Option<String>,
 }
 
 impl QueryHandler for BotEvents {

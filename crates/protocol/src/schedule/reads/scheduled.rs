@@ -59,6 +59,9 @@ pub struct ScheduledMessage {
     /// The first part of the long text that it continues.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub continues: Option<Index>,
+    /// The `blocks` of the controls that go with it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub source: Option<String>,
 }
 
 impl QueryHandler for ListScheduled {

@@ -296,7 +296,7 @@ impl Search {
             _ => Some(timeline.seen_by(self.bot)),
         };
         let message = match interaction.message {
-            Some(index) => Some(Stored::brief(tables, timeline, tables.entry(index)?).filter(has_text)?),
+            Some(index) => Some(Stored::load(tables, timeline, index).filter(has_text)?),
             None => None,
         };
         // The thread of a command is whatever its client has named.

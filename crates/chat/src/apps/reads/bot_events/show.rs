@@ -12,6 +12,7 @@ use papo_protocol::{Control, ConversationId, Operation, Record};
 use super::find::{Event, Found};
 use crate::apps::ids::lasting_ids;
 use crate::apps::reads::interaction_details::interaction_details;
+use crate::history::reads::messages::find::Stored;
 use crate::history::reads::messages::show;
 use crate::{ChatState, apps, channels};
 
@@ -78,10 +79,13 @@ fn event(
     match found.conversation.filter(is_readable) {
         Some(conversation) => {
             (event.channel, event.with) = channels::conversation_keys(chat, conversation);
-            event.about =
-                found.message.as_ref().and_then(|stored| show::message(chat, stored, find_mentions));
-            let message = found.whole_root.as_ref().and_then(|root| show::message(chat, root, find_mentions));
-            event.thread = found.root.as_ref().map(|root| ThreadRoot { message, ..thread(chat, root) });
+            event.about = found.message.as_ref().and_then(|stored| message(chat, stored, find_mentions));
+            let whole_root = found.whole_root.as_ref();
+            event.thread = found.root.as_ref().map(|root| ThreadRoot {
+                message: whole_root.and_then(|root| message(chat, root, find_mentions)),
+                blocks: whole_root.and_then(Stored::source).map(str::to_owned),
+                ..thread(chat, root)
+            });
             if let Some(stored) = &found.message {
                 event.hook = chat.accounts.is_hook(stored.entry.author.id(stored.entry.index));
                 event.blocks = stored.source().map(str::to_owned);
@@ -139,6 +143,12 @@ fn event(
     Some(event)
 }
 
+fn message(chat: &ChatState, stored: &Stored, find_mentions: &dyn Fn(&mut Record)) -> Option<PresentMessage> {
+    let repliers = stored.repliers.iter().map(|user| chat.accounts.user_names().display(*user).to_owned());
+    let repliers = (!stored.repliers.is_empty()).then(|| repliers.collect());
+    Some(PresentMessage { repliers, ..show::message(chat, stored, find_mentions)? })
+}
+
 fn id_of_gone(chat: &ChatState, bot: Index, event: &Event) -> Option<String> {
     match (event.kind, event.conversation) {
         (Kind::ChannelDeleted | Kind::ChannelLost, Some(channel @ ConversationId::Channel(id)))
@@ -164,6 +174,7 @@ fn thread(chat: &ChatState, root: &Entry) -> ThreadRoot {
         link: Record::link_at(time, clock),
         user: author(chat, root),
         message: None,
+        blocks: None,
     }
 }
 
@@ -173,14 +184,16 @@ fn messages(event: &BotEvent) -> impl Iterator<Item = &PresentMessage> {
 
 fn names(event: &BotEvent) -> impl Iterator<Item = &String> {
     let in_message = messages(event).flat_map(|message| {
-        message.mentions.iter().chain([&message.user]).chain(message.reactions.values().flatten())
+        let others = message.reactions.values().chain(&message.repliers).flatten();
+        message.mentions.iter().chain([&message.user]).chain(others)
     });
     let in_thread = event.thread.iter().map(|root| &root.user);
     [&event.user].into_iter().chain(&event.with).chain(&event.by).chain(in_message).chain(in_thread)
 }
 
 fn size(event: &BotEvent) -> usize {
-    let texts: usize = event.text.iter().chain(&event.blocks).map(String::len).sum();
+    let of_root = event.thread.iter().flat_map(|root| &root.blocks);
+    let texts: usize = event.text.iter().chain(&event.blocks).chain(of_root).map(String::len).sum();
     let control = if event.control.is_some() { Control::MAX_BYTES } else { 0 };
     let details = event.interaction.as_ref().and_then(|details| serde_json::to_vec(details).ok());
     OVERHEAD

@@ -48,7 +48,7 @@ const MAX_REPEATED: usize = 50;
 
 /// Why a connection ends.
 enum End {
-    /// The bot has closed it, or reads nothing.
+    /// The bot has closed it, or has stalled. After a pause, Bolt 3 reconnects by itself, and crashes if it then reads `disconnect`.
     Gone,
     /// The bot should connect anew, and then learns of any reason why it cannot.
     Refresh,
@@ -140,7 +140,12 @@ impl Connection {
         shift: &mut Option<Shift>,
         app_id: &str,
     ) -> Result<Infallible, End> {
-        let mut hello = json!({ "type": "hello", "num_connections": 1, "connection_info": { "app_id": app_id }, "debug_info": {} });
+        let mut hello = json!({
+            "type": "hello",
+            "num_connections": 1,
+            "connection_info": { "app_id": app_id },
+            "debug_info": debug_info(),
+        });
         if self.in_flight.is_explicit {
             hello["explicit_ack"] = true.into();
         }
@@ -196,10 +201,9 @@ impl Connection {
     /// Without `disconnect`, Bolt for Python takes up to a minute to return. Each last acknowledgement spares a second delivery.
     async fn take_leave(&mut self) -> Result<(), End> {
         self.held_page = None;
-        self.send(&[
-            json!({ "type": "disconnect", "reason": "refresh_requested", "debug_info": {} }).to_string()
-        ])
-        .await?;
+        let disconnect =
+            json!({ "type": "disconnect", "reason": "refresh_requested", "debug_info": debug_info() });
+        self.send(&[disconnect.to_string()]).await?;
         while self.in_flight.ping_due().is_some() {
             let message = self.socket.receive().await.ok_or(End::Gone)?;
             self.hear(message).await?;
@@ -210,7 +214,7 @@ impl Connection {
     async fn tick(&mut self) -> Result<(), End> {
         let now = self.began.elapsed();
         if self.last_heard + SILENCE < now {
-            return Err(End::Refresh);
+            return Err(End::Gone);
         }
         let is_due = self.in_flight.ping_due().is_some_and(|due| self.last_ping < due && due <= now);
         if is_due || self.last_ping + PING <= now { self.ping().await } else { Ok(()) }
@@ -234,7 +238,7 @@ impl Connection {
         self.in_flight.pong(ping);
         match self.held_page.take_if(|held| held.since <= ping) {
             // What has waited for long may be erased by now, and is read again.
-            Some(held) if held.since + PING < self.last_heard => Err(End::Refresh),
+            Some(held) if held.since + PING < self.last_heard => Err(End::Gone),
             Some(held) => {
                 self.burst = 0;
                 self.deliver(held.page).await
@@ -371,6 +375,11 @@ impl Connection {
         let _held = self.lease.hold(texts.iter().map(String::len).sum());
         timeout(SILENCE, self.socket.send_all(texts)).await.ok().and_then(Result::ok).ok_or(End::Gone)
     }
+}
+
+/// slack-morphism cannot parse a frame without `host`. The machine's name is none of a bot's business.
+fn debug_info() -> Value {
+    json!({ "host": "papo" })
 }
 
 /// Some programs discard retries, so a backlog must not look like one.

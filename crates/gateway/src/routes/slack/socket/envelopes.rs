@@ -3,14 +3,16 @@
 //! Only changes are events, so a repeated reaction, pin or invitation brings none, and neither does an edit that changes nothing. An
 //! event reveals nothing that the bot could not read at the time of delivery.
 
-use papo_client::query::{BotEvent, BotEventKind as Kind, PresentMessage};
+use papo_client::query::{BotEvent, BotEventKind as Kind, PresentMessage, ThreadRoot};
 use papo_protocol::FileId;
+use papo_slack::Source;
 use serde_json::{Value, json};
 
 use super::pages::Context;
 use crate::routes::slack::ids::{Conversation, Timestamp};
 use crate::routes::slack::names::Names;
-use crate::routes::slack::{shapes, sources, typed};
+use crate::routes::slack::shapes::Surroundings;
+use crate::routes::slack::{shapes, typed};
 
 /// The `type` of an envelope.
 pub(super) const EVENT: &str = "events_api";
@@ -132,13 +134,17 @@ impl Translation<'_> {
     }
 
     pub(super) fn message(&self, about: &PresentMessage) -> Value {
-        let thread = self.event.thread.as_ref();
-        let mut message =
-            shapes::message(about, thread.map(|root| root.link.as_str()), self.names, self.root);
-        if let Some(root) = thread {
-            message["parent_user_id"] = self.names.user(&root.user).into();
-        }
-        message
+        self.shape(about, self.event.thread.as_ref(), self.event.blocks.as_deref())
+    }
+
+    fn shape(&self, message: &PresentMessage, root: Option<&ThreadRoot>, source: Option<&str>) -> Value {
+        let source = source.map(Source::parse);
+        let around = Surroundings {
+            conversation: &self.channel_id(),
+            thread: root.map(|root| (root.link.as_str(), root.user.as_str())),
+            source: source.as_ref(),
+        };
+        shapes::message(message, around, self.names, self.root)
     }
 
     fn in_conversation(&self, mut event: Value) -> Value {
@@ -147,19 +153,10 @@ impl Translation<'_> {
         event
     }
 
-    /// The message with the blocks and the metadata that a bot has stored.
-    fn whole_message(&self, about: &PresentMessage) -> Value {
-        let mut message = self.message(about);
-        if let Some(source) = self.event.blocks.as_deref().filter(|_| self.names.has_slack_ids) {
-            sources::add(&mut message, source);
-        }
-        message
-    }
-
     fn posted(&self, about: &PresentMessage, is_subscribed: bool) -> Value {
-        let mut event = self.in_conversation(self.whole_message(about));
-        if let Some(root) = self.event.thread.as_ref().and_then(|root| root.message.as_ref()) {
-            event["root"] = shapes::message(root, None, self.names, self.root);
+        let mut event = self.in_conversation(self.message(about));
+        if let Some(ThreadRoot { message: Some(root), blocks, .. }) = &self.event.thread {
+            event["root"] = self.shape(root, None, blocks.as_deref());
         }
         if !is_subscribed {
             return event;
@@ -214,7 +211,7 @@ impl Translation<'_> {
     fn pin(&self, about: &PresentMessage, user: &str) -> Value {
         let channel = self.channel_id();
         let time = Timestamp::of_time(&self.event.timestamp).seconds();
-        let mut message = self.whole_message(about);
+        let mut message = self.message(about);
         message["permalink"] = format!("{}#/m/{}", self.root, about.link).into();
         json!({
             "user": user,
@@ -231,19 +228,20 @@ impl Translation<'_> {
             link: about.link.clone(),
             user: about.user.clone(),
             bot: about.bot,
+            message: Some(String::new()),
             ..PresentMessage::default()
         };
         self.in_conversation(json!({
             "subtype": subtype,
             "hidden": true,
             "ts": self.ts(),
-            "previous_message": self.message(&erased),
+            "previous_message": self.shape(&erased, self.event.thread.as_ref(), None),
         }))
     }
 
     fn edited(&self, about: &PresentMessage) -> Value {
         let mut event = self.change("message_changed", about);
-        event["message"] = self.whole_message(about);
+        event["message"] = self.message(about);
         event
     }
 

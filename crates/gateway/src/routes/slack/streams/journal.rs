@@ -125,7 +125,7 @@ impl Journal {
         let (call, warnings) = self.write(&mut written).await?;
         self.close().await;
         drop(written);
-        let mut answer = messages::describe(&call, place, &self.ts);
+        let mut answer = messages::describe(&call, place, self.target, &self.ts).await;
         if let (Some(keys), Value::Object(warnings)) = (answer.as_object_mut(), warnings) {
             keys.extend(warnings);
         }
