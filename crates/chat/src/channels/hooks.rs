@@ -1,5 +1,7 @@
 //! Which hooks may post in a channel.
 
+use std::collections::BTreeSet;
+
 use papo_protocol::log::Index;
 
 use super::Channels;
@@ -15,6 +17,12 @@ impl Channels {
 
     pub(crate) fn has_hook(&self, channel: Index, user: Index) -> bool {
         self.hooks.range((channel, user, 0)..=(channel, user, u64::MAX)).next().is_some()
+    }
+
+    /// The accounts of the hooks that post to the channels which the user may read.
+    pub(crate) fn hooks_seen_by(&self, user: Index) -> BTreeSet<Index> {
+        let readable = self.hooks.iter().filter(|(channel, ..)| self.may_read(Some(user), *channel));
+        readable.map(|(_, account, _)| *account).collect()
     }
 
     /// Whether a hook of any channel posts under this account.

@@ -8,6 +8,7 @@ mod hooks;
 pub(super) mod inheritance;
 pub(crate) mod labels;
 mod memberships;
+pub(crate) mod name_order;
 mod nameless;
 pub(crate) mod naming;
 pub(super) mod operations;

@@ -48,7 +48,7 @@ pub use super::calls::reads::calls::{CallInfo, CallList};
 pub use super::calls::reads::join_call::CallAdmission;
 pub use super::channels::reads::channels::ChannelNames;
 pub use super::channels::reads::directory::{ChannelDirectory, ChannelEntry};
-pub use super::channels::reads::find_channels::FoundChannels;
+pub use super::channels::reads::find_channels::{ChannelKind, FoundChannels};
 pub use super::consequences::{AuditAction, AuditSource};
 pub use super::files::reads::custom_emoji::{EmojiInfo, EmojiPage};
 pub use super::files::reads::download::FilePart;
@@ -78,7 +78,7 @@ pub use crate::descriptions::reads::describe::{
 };
 pub use crate::descriptions::reads::directory_match::DirectoryMatch;
 pub use crate::descriptions::reads::doubles::{Double, DoubleList};
-pub use crate::descriptions::reads::find_people::FoundPeople;
+pub use crate::descriptions::reads::find_people::{AccountKind, FoundPeople};
 pub use crate::descriptions::reads::ids::{ChannelId, FoundIds, LastingIds, UserId};
 pub use crate::descriptions::reads::notices::{LinkTerms, Notice, NoticeList};
 pub use crate::descriptions::reads::people::{PeoplePage, Person};

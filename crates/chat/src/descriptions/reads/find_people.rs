@@ -1,12 +1,13 @@
 use std::collections::BTreeSet;
 
-use papo_protocol::log::Index;
-use papo_protocol::name_search::{Fit, NameQuery};
-use papo_protocol::query::{FindPeople, FoundPeople, QueryReply};
+use papo_protocol::log::{Index, NameRef};
+use papo_protocol::name_search::{Fit, NameQuery, fold};
+use papo_protocol::query::{AccountKind, FindPeople, FoundPeople, QueryReply};
 use papo_protocol::{ConversationId, Refusal};
 
 use super::people::person_seen_by;
 use crate::accounts::spellings::Spelling;
+use crate::channels::name_order::ByName;
 use crate::name_search::page_of;
 use crate::query::{Asker, Plan, QueryRule};
 use crate::{ChatState, accounts, channels};
@@ -14,18 +15,13 @@ use crate::{ChatState, accounts, channels};
 impl QueryRule for FindPeople {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, me) = (asker.chat, asker.user()?);
-        let Matches { users, total, missing } = if self.users.is_empty() {
-            let results = search_people(self, &asker, me)?;
-            let total = results.len();
-            let users = page_of(results, self.offset, self.limit.get()).map(|(.., user)| user).collect();
-            Matches { users, total, missing: Vec::new() }
-        } else {
-            look_up(self, chat, me)
-        };
+        let Matches { users, total, missing } =
+            if self.users.is_empty() { search_people(self, &asker, me)? } else { look_up(self, chat, me) };
         let mut reply = FoundPeople { total: total as u64, missing, ..FoundPeople::default() };
         for user in users {
             let person = person_seen_by(&asker, user);
             reply.ambiguous.extend(channels::has_lookalike(chat, me, user).then(|| person.user.clone()));
+            reply.hooks.extend(chat.accounts.is_hook(user).then(|| person.user.clone()));
             reply.people.push(person);
         }
         reply.accounts = (!chat.channels.is_guest(me)).then(|| chat.accounts.users().len() as u64);
@@ -58,30 +54,57 @@ fn look_up(query: &FindPeople, chat: &ChatState, me: Index) -> Matches {
     Matches { users: found.into_iter().collect(), total, missing }
 }
 
-/// Returns all results, each after the keys by which they are sorted.
-fn search_people<'a>(
-    find_people: &FindPeople,
-    asker: &Asker<'a>,
-    me: Index,
-) -> Result<Vec<(Fit, &'a str, Index)>, Refusal> {
+fn search_people(keys: &FindPeople, asker: &Asker<'_>, me: Index) -> Result<Matches, Refusal> {
     let chat = asker.chat;
-    let channel =
-        find_people.channel.as_ref().map(|name| asker.conversation(Some(name), None)).transpose()?;
-    let query = NameQuery::new(&find_people.query);
+    let channel_named =
+        |name: Option<&NameRef>| name.map(|name| asker.conversation(Some(name), None)).transpose();
+    let (among, outside) = (channel_named(keys.channel.as_ref())?, channel_named(keys.outside.as_ref())?);
+    let query = NameQuery::new(&keys.query);
     let is_guest = chat.channels.is_guest(me);
-    let is_wanted = |user| {
-        (!find_people.admins || chat.accounts.is_admin(user))
+    let is_wanted = |user, spelling: &Spelling| {
+        let is_of_kind = if keys.kinds.is_empty() {
+            among.is_some() || !spelling.is_deactivated
+        } else {
+            keys.kinds.contains(&kind_of(chat, user, spelling))
+        };
+        let is_left_out = keys.others && user == me
+            || matches!(outside, Some(ConversationId::Channel(channel)) if chat.channels.is_member(user, channel));
+        is_of_kind
+            && !is_left_out
+            && (!keys.admins || chat.accounts.is_admin(user))
             && (!is_guest || chat.channels.may_see(me, user))
     };
+    let wants_hooks = keys.kinds.contains(&AccountKind::Hook) && among.is_none() && !keys.admins;
+    let hooks = wants_hooks.then(|| chat.channels.hooks_seen_by(me)).into_iter().flatten();
+    let hooks: Vec<_> = hooks.map(|hook| (hook, fold(chat.accounts.user_names().display(hook)))).collect();
     let results_by = |fit: fn(&NameQuery, &str) -> Option<Fit>| -> Vec<_> {
-        let results = candidates(chat, channel).filter_map(|(user, spelling)| {
+        let accounts = candidates(chat, among).filter_map(|(user, spelling)| {
             let best = spelling.names().filter_map(|name| fit(&query, name)).min()?;
-            is_wanted(user).then_some((best, spelling.shown(), user))
+            is_wanted(user, spelling).then_some((best, ByName(spelling.shown()), user))
         });
-        results.collect()
+        let hooks =
+            hooks.iter().filter_map(|(hook, name)| Some((fit(&query, name)?, ByName(name.as_str()), *hook)));
+        accounts.chain(hooks).collect()
     };
-    let results = results_by(NameQuery::fit);
-    Ok(if results.is_empty() && find_people.similar { results_by(NameQuery::near_fit) } else { results })
+    let mut results = results_by(NameQuery::fit);
+    if results.is_empty() && keys.similar {
+        results = results_by(NameQuery::near_fit);
+    }
+    let total = results.len();
+    let users = page_of(results, keys.offset, keys.limit.get()).map(|(.., user)| user).collect();
+    Ok(Matches { users, total, missing: Vec::new() })
+}
+
+fn kind_of(chat: &ChatState, user: Index, spelling: &Spelling) -> AccountKind {
+    if spelling.is_deactivated {
+        AccountKind::Deactivated
+    } else if chat.accounts.is_bot(user) {
+        AccountKind::Bot
+    } else if chat.channels.is_guest(user) {
+        AccountKind::Guest
+    } else {
+        AccountKind::Person
+    }
 }
 
 fn candidates(
@@ -93,6 +116,6 @@ fn candidates(
         Some(ConversationId::Channel(channel)) => {
             Box::new(chat.channels.members(channel).filter_map(|member| spellings.of(member)))
         }
-        _ => Box::new(spellings.all().filter(|(_, spelling)| !spelling.is_deactivated)),
+        _ => Box::new(spellings.all()),
     }
 }

@@ -1,6 +1,7 @@
 mod filters;
 pub(super) mod find;
 mod names;
+mod unlisted;
 
 use papo_protocol::log::Index;
 use papo_protocol::query::{PAGE_BYTES, PresentMessage, QueryReply, Search, SearchHit, SearchPage};

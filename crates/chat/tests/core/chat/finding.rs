@@ -67,6 +67,35 @@ fn a_search_follows_renamed_deactivated_and_deleted_accounts() {
 }
 
 #[test]
+fn a_search_counts_only_the_kinds_of_accounts_that_it_asks_for() {
+    let mut chat = company(&[]);
+    chat.must("ana", "hook", json!({"name": "alertas", "channel": "geral"}));
+    chat.must("ana", "hook", json!({"name": "segredos", "channel": "cofre"}));
+    chat.must("eva", "guest", json!({"user": "caio"}));
+    chat.must("eva", "deactivate", json!({"user": "bia"}));
+    for (asker, keys, expected) in [
+        ("ana", json!({"outside": "cofre"}), "caio dora eva of 3"),
+        ("ana", json!({"outside": "cofre", "kinds": ["person"], "offset": 1}), "eva of 2"),
+        ("ana", json!({"channel": "geral", "kinds": ["person", "guest"], "others": true}), "caio of 1"),
+        ("ana", json!({"kinds": ["deactivated", "hook"]}), "alertas bia segredos of 3"),
+        ("dora", json!({"kinds": ["hook"]}), "alertas of 1"),
+        ("caio", json!({"kinds": ["hook"]}), "alertas of 1"),
+    ] {
+        assert_eq!(find_people(&mut chat, asker, keys.clone()), expected, "{keys}");
+    }
+    let found = chat.ask("dora", "find_people", json!({"kinds": ["person", "hook"]})).expect("she may ask");
+    assert_eq!(found["hooks"], json!(["alertas"]));
+    assert_eq!(chat.ask("dora", "find_people", json!({"outside": "cofre"})), Err(Refusal::NoSuchChannel));
+}
+
+#[test]
+fn numbers_in_names_are_listed_by_their_values() {
+    let mut chat =
+        company(&[("ana", "Sala 10"), ("bia", "Sala 9b"), ("caio", "Sala 009"), ("dora", "Sala A")]);
+    assert_eq!(find_people(&mut chat, "ana", json!({"query": "sala"})), "caio bia ana dora of 4");
+}
+
+#[test]
 fn a_lookup_names_who_is_missing_and_leaves_out_who_has_not_changed() {
     let mut chat = company(&[]);
     let since = chat.state.last_applied();
@@ -129,6 +158,9 @@ fn channels_are_found_by_their_names_before_their_subjects() {
         ("bia", json!({"query": "obras"}), "obras antigo obras-2025 sobras geral of 5"),
         ("bia", json!({"query": "antigo"}), "antigo of 1"),
         ("bia", json!({"limit": 2}), "cofre geral of 6"),
+        ("bia", json!({"query": "obras", "offset": 3, "limit": 1}), "sobras of 5"),
+        ("bia", json!({"query": "obras", "by_name": true, "kinds": ["public"]}), "obras antigo sobras of 3"),
+        ("bia", json!({"kinds": ["private", "archived"]}), "cofre obras-2025 of 2"),
         ("bia", json!({"limit": 2, "largest": true}), "geral cofre of 6"),
         ("bia", json!({"query": "cofer", "similar": true}), "cofre of 1"),
         ("caio", json!({"query": "cofre", "similar": true}), " of 0"),

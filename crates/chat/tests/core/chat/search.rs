@@ -206,6 +206,43 @@ fn filters_name_people_and_conversations_in_both_languages() {
 }
 
 #[test]
+fn filters_name_webhooks_and_deactivated_authors() {
+    let mut chat = team();
+    chat.invite("eva", true);
+    chat.must("ana", "hook", json!({"name": "Build Bot", "channel": "geral"}));
+    chat.must("ana", "hook", json!({"name": "segredos", "channel": "cofre"}));
+    let alert = chat.must("Build Bot", "publish", json!({"channel": "geral", "message": "plano"}));
+    let of_caio = say(&mut chat, "caio", "geral", "plano");
+    chat.must("eva", "deactivate", json!({"user": "caio"}));
+    for (query, expected) in [
+        ("from:build bot plano", vec![alert]),
+        ("plano -from:\"@Build Bot\"", vec![of_caio]),
+        ("from:@caio", vec![of_caio]),
+        ("from:caio from:\"build bot\"", vec![of_caio, alert]),
+    ] {
+        assert_eq!(hits(&mut chat, "bia", query), expected, "{query}");
+    }
+    chat.must("dora", "join", json!({"channel": "geral"}));
+    chat.must("eva", "guest", json!({"user": "dora"}));
+    assert_eq!(hits(&mut chat, "dora", "from:build bot"), [alert]);
+    assert_eq!(search(&mut chat, "dora", "from:segredos")["unknown"], json!(["from:segredos"]));
+}
+
+#[test]
+fn a_filter_names_a_group_by_exactly_its_members() {
+    let mut chat = team();
+    let [small, _] = [json!(["bia", "caio"]), json!(["bia", "caio", "dora"])].map(|users| {
+        chat.must("ana", "group", json!({"users": users}));
+        let channels = chat.ask("ana", "directory", json!({})).expect("she may ask")["channels"].take();
+        let group = list(&channels).last().and_then(|entry| entry["channel"].as_str()).expect("it is listed");
+        say(&mut chat, "ana", group, "plano")
+    });
+    assert_eq!(hits(&mut chat, "bia", "plano in:@Caio,@ana"), [small]);
+    assert_eq!(hits(&mut chat, "bia", "in:@ana,@bia,@caio"), [small]);
+    assert!(hits(&mut chat, "dora", "in:@ana,@caio").is_empty());
+}
+
+#[test]
 fn dates_leave_out_the_period_that_they_name_in_the_askers_zone() {
     let mut chat = team();
     // On 3, 4 and 5 November 2025, at 21:14 UTC.

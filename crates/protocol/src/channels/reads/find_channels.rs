@@ -1,3 +1,5 @@
+use std::collections::BTreeSet;
+
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -8,7 +10,7 @@ use crate::query::{Audience, BadKey, Limit, QueryFacts, QueryHandler};
 /// Searches the channels that the asker may see, without groups. Unlike that of `directory`, its reply does not grow with the chat.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct FindChannels {
-    /// A part of a name or a subject, in which case and accents do not count. An empty one finds every channel.
+    /// Words of a name or a subject, or their beginnings, in any order. Case and accents do not count. An empty one finds all.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub query: String,
     /// Whether to forgive a typo or two in the query if it finds no channel otherwise.
@@ -17,9 +19,30 @@ pub struct FindChannels {
     /// Whether equal results are in the order of their sizes, and not of their names.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub largest: bool,
+    /// Whether to search only the names, and not the subjects.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub by_name: bool,
+    /// The kinds to find. Without any, it finds all.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub kinds: BTreeSet<ChannelKind>,
+    /// How many of the best results to skip.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub offset: Option<usize>,
     /// The most results.
     #[serde(default)]
     pub limit: Limit,
+}
+
+/// What a search tells channels apart by. Each channel is of one kind.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum ChannelKind {
+    /// Public, and not archived.
+    Public,
+    /// Private, and not archived.
+    Private,
+    /// Archived.
+    Archived,
 }
 
 /// Some channels.

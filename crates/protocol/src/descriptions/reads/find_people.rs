@@ -1,3 +1,5 @@
+use std::collections::BTreeSet;
+
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -14,15 +16,24 @@ pub struct FindPeople {
     /// Leaves out those of the `users` who have surely not changed after this index.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub since: Option<Index>,
-    /// A part of a name or a display name, in which case and accents do not count. An empty one finds every active account.
+    /// Words of a name or a display name, or their beginnings, in any order. Case and accents do not count. An empty one finds all.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub query: String,
     /// Whether to forgive a typo or two in the query if it finds nobody otherwise.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub similar: bool,
-    /// Searches only the members of this channel, including the deactivated ones.
+    /// Searches only the members of this channel.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub channel: Option<NameRef>,
+    /// Leaves out the members of this channel.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub outside: Option<NameRef>,
+    /// The kinds to find. Without any, it finds the active accounts, and in a `channel` the deactivated ones too.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub kinds: BTreeSet<AccountKind>,
+    /// Whether to leave out the asker.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub others: bool,
     /// Whether to search only the administrators.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub admins: bool,
@@ -34,6 +45,22 @@ pub struct FindPeople {
     pub limit: Limit,
 }
 
+/// What a search tells accounts apart by. Each account is of one kind.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum AccountKind {
+    /// An active person who is no guest.
+    Person,
+    /// An active guest.
+    Guest,
+    /// An active bot.
+    Bot,
+    /// A deactivated person, guest or bot.
+    Deactivated,
+    /// The name under which a webhook posts to a channel that the asker may read.
+    Hook,
+}
+
 /// Some people.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct FoundPeople {
@@ -42,6 +69,9 @@ pub struct FoundPeople {
     /// Those of them whose display name could be taken for somebody else. Show the account's name beside it.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub ambiguous: Vec<String>,
+    /// Those of them that are webhooks.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub hooks: Vec<String>,
     /// Those of the `users` that are no accounts.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub missing: Vec<String>,
@@ -65,7 +95,8 @@ impl QueryHandler for FindPeople {
 
     fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
         let users = self.users.iter_mut().map(|name| (NameKind::User, name));
-        users.chain(self.channel.iter_mut().map(|name| (NameKind::Channel, name))).collect()
+        let channels = self.channel.iter_mut().chain(&mut self.outside);
+        users.chain(channels.map(|name| (NameKind::Channel, name))).collect()
     }
 
     fn check(&self) -> Result<(), BadKey> {

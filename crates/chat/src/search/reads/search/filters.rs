@@ -7,6 +7,7 @@ use papo_protocol::query::SearchPage;
 use papo_protocol::search::reads::search::filters::Fault;
 
 use super::names::{Directory, Named};
+use super::unlisted;
 use crate::search::dates::Calendar;
 use crate::search::ranking::{Question, TypedWords};
 use crate::search::syntax::{Filter, Key, Term, folded};
@@ -117,6 +118,9 @@ impl Resolver<'_> {
     /// Also returns how many of the `next` words belong to the value.
     fn filter(&self, filter: Filter<'_>, named: &Named, next: &[&str]) -> Result<(Condition, usize), Fault> {
         let (Filter { key, sigil, value, .. }, Named { people, channels, further_terms }) = (filter, named);
+        if let Some(meaning) = self.unlisted(filter, named, next) {
+            return Ok(meaning);
+        }
         let condition = match key {
             Key::Before | Key::After | Key::On | Key::Since | Key::Until => {
                 return self.time(key, value, next).ok_or(Fault::Date);
@@ -143,6 +147,27 @@ impl Resolver<'_> {
             }
         };
         Ok((condition, *further_terms))
+    }
+
+    /// The meaning of a filter that names a hook or a group. A whole name wins over a part of a person's.
+    fn unlisted(&self, filter: Filter<'_>, named: &Named, next: &[&str]) -> Option<(Condition, usize)> {
+        let (chat, reader) = (self.chat, self.reader);
+        match filter.key {
+            Key::From => {
+                let (hooks, further_terms) = unlisted::hooks_named(chat, reader, filter.value, next)?;
+                // `from:ci-bot` is the account of that name, even if a hook is called `CI bot`.
+                let is_account =
+                    |user: &Index| chat.accounts.user_names().key(*user) == filter.value.to_lowercase();
+                let is_person = further_terms < named.further_terms
+                    || further_terms == 0 && named.people.iter().any(is_account);
+                (!is_person).then_some((Condition::From(hooks), further_terms))
+            }
+            Key::In if filter.value.contains(unlisted::BETWEEN_MEMBERS) => {
+                let groups = unlisted::groups_of(chat, reader, filter.value);
+                (!groups.is_empty()).then(|| (self.within(groups, Some(Vec::new())), 0))
+            }
+            _ => None,
+        }
     }
 
     fn time(&self, key: Key, value: &str, next: &[&str]) -> Option<(Condition, usize)> {
