@@ -112,7 +112,7 @@ test('on a phone, back passes the thread, its conversation, the tab and Home', (
   assert.deepEqual(tab.trail, ['#/', '#/conversas', '#/c/b', '#/c/b/t/2']);
   tab.visit('#/busca', '#/m/x');
   tab.router.replace('#/c/c/t/3');
-  assert.deepEqual(tab.trail.slice(3), ['#/c/b/t/2', '#/busca', '#/c/c', '#/c/c/t/3']);
+  assert.deepEqual(tab.trail.slice(3), ['#/c/b/t/2', '#/busca', '#/c/c/t/3'], 'a hit in a thread lies directly on the results');
   tab.router.returnTo('#/busca');
   tab.wait();
   assert.deepEqual(tab.trail.slice(3), ['#/c/b/t/2', '#/busca']);

@@ -135,7 +135,7 @@ test('in a large chat, a page finds everybody and every channel, but fetches onl
     await guest.waitForSelector('article:has-text("Ana Souza"):has-text("Ask")');
     await guest.keyboard.press('Control+k');
     await guest.fill('.picker input', 'ulla');
-    await guest.$eval('papo-chat', ({ client }) => client.people.searched());
+    await guest.waitForSelector('.picker [aria-busy=false]');
     assert.deepEqual(await options(guest), []);
     await bia.keyboard.press('Control+k');
     for (const page of [guest, bia]) {

@@ -1,11 +1,12 @@
 import { button, h, icon, reconcile, redraw } from '../dom.js';
 import { AuditTrail } from '../logic/audit.js';
+import { ALL_ACCOUNTS } from '../logic/finder/people.js';
 import { channelIn, isolate } from '../logic/names.js';
 import { dayInput, field, form, timeOn } from '../parts/forms.js';
-import { personInput } from '../parts/inputs.js';
 import { t } from '../settings.js';
 import { timeFormat } from '../time.js';
 import { endText } from './guests.js';
+import { PersonInput } from './person-input.js';
 import { View } from './view.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
@@ -142,19 +143,24 @@ class Audit extends View {
   /** @returns {HTMLElement} */
   #filterForm() {
     const { client } = this;
-    const [[actor, actors], [person, people]] = ['actor', 'person'].map((name) => personInput(client, name, () => true));
-    actor.required = person.required = false;
+    const people = ['actor', 'person'].map((name) => new PersonInput(client, name, texts.filters[name], { kinds: ALL_ACCOUNTS }));
+    for (const { input } of people) input.required = false;
     const channel = h('input', { name: 'channel', autocomplete: 'off' });
     const actions = Object.entries(texts.actions).sort(([, [a]], [, [b]]) => a.localeCompare(b, t.locale));
     const action = h('select', { name: 'act' }, h('option', { value: '' }, texts.anyAction), actions.map(([value, [label]]) => h('option', { value }, label)));
     const [since, until] = [dayInput('since'), dayInput('until')];
-    const named = (/** @type {HTMLInputElement} */ input) => filterOf(input, texts.numberedAccount, (typed) => client.people.resolve(typed));
+    const named = async (/** @type {PersonInput} */ person) => {
+      const user = await person.resolve();
+      return filterOf(person.input, texts.numberedAccount, () => user);
+    };
     const apply = async () => this.#show({
-      ...named(actor), ...named(person), ...filterOf(channel, texts.numberedChannel, channelIn), action: action.value || undefined,
+      ...await named(people[0]), ...await named(people[1]),
+      ...filterOf(channel, texts.numberedChannel, channelIn), action: action.value || undefined,
       since: timeOn(since, '00:00'), until: timeOn(until, '23:59:59.999'),
     });
-    const fields = Object.entries({ actor, person, channel, action, since, until }).map(([name, input]) => field(texts.filters[name], input));
-    return form(apply, h('div', { class: 'audit-filters' }, fields, actors, people), h('div', { class: 'buttons' }, h('p', { class: 'hint' }, texts.hint),
+    const fields = Object.entries({ channel, action, since, until }).map(([name, input]) => field(texts.filters[name], input));
+    return form(apply, h('div', { class: 'audit-filters' }, people.map(({ element }) => element), fields),
+      h('div', { class: 'buttons' }, h('p', { class: 'hint' }, texts.hint),
       this.#clear, h('button', { class: 'primary' }, texts.apply)));
   }
 }

@@ -1,81 +1,48 @@
 import { button, h, icon, reconcile, redraw } from '../dom.js';
+import { channelFinder, nameOf } from '../logic/finder/channels.js';
 import { channelIn, isolate } from '../logic/names.js';
-import { searchLoosely } from '../logic/text.js';
 import { goAfter } from '../navigation.js';
 import { row } from '../parts/row.js';
 import { routeTo } from '../route.js';
 import { t } from '../settings.js';
 import { openCreation } from './create-channel.js';
+import { FoundList } from './found-list.js';
 import { emptyState, filterField, page, pageHeader } from './page.js';
-import { View } from './view.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 /** @typedef {import('../logic/directory.js').Listing} Listing */
 
-/** How often the list is fetched while it is shown, in milliseconds. */
-const PAUSE = 5000;
-const byName = new Intl.Collator(t.locale, { numeric: true }).compare;
-
-/** @param {Listing} listing @returns {string} */
-export const nameOf = ({ channel, title }) => title ?? channel;
-
 /** Lists the channels that the user can see. Each can be looked at or joined. */
-export class ChannelList extends View {
-  typed = '';
-  /** The maximum number of channels shown. */
+export class ChannelList extends FoundList {
   limit = 200;
   /** A short list begins with the largest channels, and the whole list is in the order of the names. */
   isWhole = false;
-  /** Selects the channels to list. @type {(listing: Listing) => boolean | undefined} */
-  includes = () => true;
+  /** @type {import('../logic/finder/finder.js').Finder<Listing> | undefined} */
+  finder;
 
-  /** @type {ReturnType<typeof setInterval> | undefined} */
-  #timer;
-  /** The sorted list, and the answer that it was made of. @type {{source?: Listing[], channels: Listing[]}} */
-  #sorted = { channels: [] };
-  /** The latest result of the chat's search, which stays until the next one arrives. @type {import('../logic/directory.js').Found | undefined} */
-  #result;
-  #list = h('ul', { class: 'row-list ruled' });
-  #note = h('p', { class: 'hint list-note', role: 'status' });
   #empty = h('div');
 
   build() {
     const { directory } = this.client;
-    this.replaceChildren(this.#list, this.#note, this.#empty);
+    this.replaceChildren(this.list, this.end, this.#empty);
     directory.refresh();
-    this.#timer = setInterval(() => document.hidden || directory.poll(), PAUSE);
-  }
-
-  disconnectedCallback() {
-    super.disconnectedCallback();
-    clearInterval(this.#timer);
+    this.keepCurrent(() => directory.poll());
   }
 
   update() {
-    const { store } = this.client;
-    const result = this.#find();
-    const found = result?.channels.filter(this.includes) ?? [];
-    const items = found.slice(0, this.limit).map((listing) => ({ listing, isJoined: !!store.find(`#${listing.channel}`)?.joined }));
-    reconcile(this.#list, items, {
+    const { client } = this;
+    this.finder ??= channelFinder(client, { bySubject: true, similar: true, largest: !this.isWhole }, this.limit);
+    const found = this.finder.find(channelIn(this.typed), this.wanted);
+    const items = found.items.map((listing) => ({ listing, isJoined: !!client.store.find(`#${listing.channel}`)?.joined }));
+    reconcile(this.list, items, {
       key: ({ listing }) => listing.channel,
       isSame: (item, before) => item.listing === before.listing && item.isJoined === before.isJoined,
       create: ({ listing, isJoined }) => h('li', { 'data-channel': listing.channel }, this.#drawRow(listing), this.drawControl(listing, isJoined)),
     });
-    const isEmpty = this.isWhole && this.client.directory.channels?.length === 0;
-    redraw(this.#note, !isEmpty && (result ? this.#noteFor(result.total) : t.loading));
-    redraw(this.#empty, isEmpty && this.#drawEmpty());
-  }
-
-  /** @returns {import('../logic/directory.js').Found | undefined} */
-  #find() {
-    const { directory } = this.client;
-    const query = channelIn(this.typed);
-    if (directory.isPartial) {
-      this.#result = directory.search({ query, similar: true, largest: !this.isWhole, limit: this.limit }) ?? this.#result;
-      return this.#result;
-    }
-    const channels = searchLoosely(this.#sort().filter(this.includes), query, (listing) => `${nameOf(listing)} ${listing.subject ?? ''}`);
-    return { channels, total: channels.length };
+    const hasNone = client.directory.channels?.length === 0;
+    const ifNone = this.typed ? t.browse.nothing : hasNone ? t.team.channels.none : t.team.channels.noneHere;
+    this.drawEnd(found, hasNone && this.isWhole ? '' : ifNone);
+    redraw(this.#empty, hasNone && this.isWhole && this.#drawEmpty());
   }
 
   /** @returns {HTMLElement} */
@@ -97,32 +64,11 @@ export class ChannelList extends View {
 
   /** @param {Listing} listing @returns {HTMLElement} */
   #drawRow(listing) {
-    const { channel, subject, members = 0, archived, announcements } = listing;
+    const { channel, subject, members, archived, announcements } = listing;
     const symbol = archived ? 'archive' : listing.private ? 'lock' : 'hash';
-    const facts = [archived && t.browse.archived, t.about.members(members), announcements && t.team.announcements.title, subject && isolate(subject)];
+    const size = members !== undefined && t.about.members(members);
+    const facts = [archived && t.browse.archived, size, announcements && t.team.announcements.title, subject && isolate(subject)];
     return row({ symbol, title: nameOf(listing), detail: facts.filter(Boolean).join(' · '), href: routeTo(`#${channel}`) });
-  }
-
-  /** @returns {Listing[]} */
-  #sort() {
-    const source = this.client.directory.channels;
-    if (source !== this.#sorted.source) {
-      const size = (/** @type {Listing} */ { members = 0 }) => (this.isWhole ? 0 : members);
-      const channels = [...(source ?? [])];
-      channels.sort((a, b) => +!!a.archived - +!!b.archived || size(b) - size(a) || byName(nameOf(a), nameOf(b)));
-      this.#sorted = { source, channels };
-    }
-    return this.#sorted.channels;
-  }
-
-  /** @param {number} found @returns {string} */
-  #noteFor(found) {
-    const { channels, failure } = this.client.directory;
-    if (!channels) return failure ? t.errorText(failure) : t.loading;
-    if (found > this.limit) return t.about.more(found - this.limit);
-    if (found) return '';
-    if (this.typed) return t.browse.nothing;
-    return channels.length ? t.team.channels.noneHere : t.team.channels.none;
   }
 }
 

@@ -6,6 +6,7 @@ import { summaryOf } from '../logic/files/display.js';
 import { draftOf } from '../logic/files/held.js';
 import { MOST_FILES } from '../logic/files/uploads.js';
 import { forwardText, gistOf, referencesOf } from '../logic/forwards.js';
+import { withLabels } from '../logic/mention-names.js';
 import { isolate } from '../logic/names.js';
 import { flawOf } from '../logic/outgoing.js';
 import { labelOf } from '../logic/store.js';
@@ -87,8 +88,9 @@ async function compose(client, entry, conversation) {
 }
 
 /** A message's card needs the chat. @param {Client} client @param {Entry} entry @returns {HTMLElement} */
-const drawExcerpt = ({ people }, entry) => h('blockquote', { class: 'excerpt' },
-  h('strong', { dir: 'auto' }, people.markedAuthor(entry)), h('p', { dir: 'auto' }, summaryOf(gistOf(entry, t.forwarding.mark), entry.files)));
+const drawExcerpt = (client, entry) => h('blockquote', { class: 'excerpt' },
+  h('strong', { dir: 'auto' }, client.people.markedAuthor(entry)),
+  h('p', { dir: 'auto' }, summaryOf(gistOf(withLabels(entry, client), t.forwarding.mark), entry.files)));
 
 /** Without a connection, what the page knows must do. @param {Client} client @param {Conversation} source @param {Conversation} target @returns {Promise<void>} */
 async function refreshRights(client, source, target) {

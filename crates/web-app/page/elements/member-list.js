@@ -1,45 +1,32 @@
 /** The members of a channel, in its details. */
 import { button, h, reconcile, redraw } from '../dom.js';
+import { ALL_ACCOUNTS, peopleFinder } from '../logic/finder/people.js';
+import { memberCountOf } from '../logic/members.js';
 import { isolate, personIn } from '../logic/names.js';
-import { MOST_WATCHED } from '../logic/presence.js';
-import { searchLoosely } from '../logic/text.js';
 import { ask } from '../parts/ask.js';
-import { field } from '../parts/forms.js';
-import { personInput } from '../parts/inputs.js';
 import { row } from '../parts/row.js';
 import { t } from '../settings.js';
+import { FoundList } from './found-list.js';
+import { filterField } from './page.js';
+import { watchListed } from './people-list.js';
 import { openPersonCard } from './person-card.js';
-import { botTag, drawSymbol, guestTag, kindOfPerson } from './symbol.js';
-import { View } from './view.js';
+import { PersonInput } from './person-input.js';
+import { botTag, deactivatedTag, drawSymbol, guestTag, kindOfPerson } from './symbol.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 /** @typedef {import('../logic/store.js').Conversation} Conversation */
+/** @typedef {import('../logic/people.js').Person} Person */
 
-/** The number of members that are listed at first, and that each press of a button adds. */
-const PAGE = 100;
 const texts = t.details;
 
-export class MemberList extends View {
+export class MemberList extends FoundList {
+  list = h('ul', { class: 'row-list members' });
+
   #channel;
-  #limit = PAGE;
-  #filter = h('input', {
-    type: 'search', name: 'filter', placeholder: texts.findMembers, 'aria-label': texts.findMembers, autocomplete: 'off', spellcheck: false,
-    oninput: () => {
-      this.#limit = PAGE;
-      this.update();
-    },
-  });
+  /** @type {import('../logic/finder/finder.js').Finder<Person> | undefined} */
+  #finder;
+  #filter = filterField(this, texts.findMembers);
   #summary = h('div', { class: 'summary' });
-  #list = h('ul', { class: 'row-list members' });
-  #end = h('div', { class: 'end' });
-  /** Sorting and filtering thousands of names is too slow for every redraw. @type {{users?: string[], version?: number, result: string[]}} */
-  #sorted = { result: [] };
-  /** @type {{sorted?: string[], typed?: string, result: string[]}} */
-  #found = { result: [] };
-  /** @type {string[]} */
-  #watched = [];
-  /** The latest result of the chat's search, which stays until the next one arrives. @type {import('../logic/people.js').Found | undefined} */
-  #result;
 
   /** @param {Conversation} channel */
   constructor(channel) {
@@ -49,7 +36,8 @@ export class MemberList extends View {
 
   build() {
     this.className = 'sections';
-    this.replaceChildren(this.#filter, this.#summary, this.#list, this.#end);
+    this.replaceChildren(this.#filter, this.#summary, this.list, this.end);
+    this.keepCurrent(() => this.client.people.refresh());
   }
 
   disconnectedCallback() {
@@ -60,54 +48,21 @@ export class MemberList extends View {
   update() {
     const { client } = this;
     const channel = this.#channel;
-    const found = channel.about?.unlisted ? this.#search() : this.#filterAll(channel.about?.users);
-    const listed = found?.users.slice(0, this.#limit) ?? [];
-    this.#watch(listed.slice(0, MOST_WATCHED));
+    const isGone = !channel.about && !!channel.feed.failure;
+    this.#finder ??= peopleFinder(client, { channel, kinds: ALL_ACCOUNTS, similar: true });
+    const found = isGone ? undefined : this.#finder.find(personIn(this.typed), this.wanted);
     const add = client.may(channel, 'invite') && button(t.about.invite, () => openAddMember(client, channel), '', { name: 'add-member' });
-    redraw(this.#summary, h('p', { class: 'hint', role: 'status' }, this.#describe(found?.total)), add);
-    reconcile(this.#list, listed, { key: (user) => user, create: (user) => this.#drawMember(user) });
-    redraw(this.#end, (found?.total ?? 0) > listed.length && button(texts.showMore, () => this.#showMore(), '', { name: 'more' }));
+    redraw(this.#summary, h('p', { class: 'hint', role: 'status' }, found ? this.#describe(found) : t.timeline.gone), add);
+    reconcile(this.list, found?.items ?? [], { key: ({ user }) => user, create: ({ user }) => this.#drawMember(user) });
+    this.end.hidden = !found;
+    if (found) this.drawEnd(found, '');
+    watchListed(client, found?.items ?? []);
   }
 
-  /** @param {number} [count] @returns {string} */
-  #describe(count) {
-    const { feed } = this.#channel;
-    if (count === undefined) return feed.failure ? t.timeline.gone : t.loading;
-    return count || !this.#filter.value ? t.about.members(count) : t.people.nothing;
-  }
-
-  /** Lets the chat search the members of a large channel, a page at a time. @returns {import('../logic/people.js').Found | undefined} */
-  #search() {
-    const keys = { query: personIn(this.#filter.value), channel: this.#channel.name, similar: true, limit: PAGE };
-    const pages = Array.from({ length: this.#limit / PAGE }, (_, page) => this.client.people.search({ ...keys, offset: page * PAGE }));
-    if (pages[0]) this.#result = { users: [...new Set(pages.flatMap((page) => page?.users ?? []))], total: pages[0].total };
-    return this.#result;
-  }
-
-  /** @param {string[]} [users] @returns {import('../logic/people.js').Found | undefined} those that the filter leaves, in the order of their names */
-  #filterAll(users) {
-    const { people } = this.client;
-    if (!users) return undefined;
-    if (this.#sorted.users !== users || this.#sorted.version !== people.version) {
-      const { compare } = new Intl.Collator(t.locale);
-      const labelled = users.map((user) => ({ user, label: people.label(user) }));
-      labelled.sort((a, b) => compare(a.label, b.label));
-      this.#sorted = { users, version: people.version, result: labelled.map(({ user }) => user) };
-    }
-    const sorted = this.#sorted.result;
-    const typed = this.#filter.value;
-    if (this.#found.sorted !== sorted || this.#found.typed !== typed) {
-      this.#found = { sorted, typed, result: searchLoosely(sorted, typed, (user) => `${people.label(user)} @${user}`) };
-    }
-    return { users: this.#found.result, total: this.#found.result.length };
-  }
-
-  /** Asks who of these people is online. @param {string[]} users @returns {void} */
-  #watch(users) {
-    if (users.length === this.#watched.length && users.every((user, n) => user === this.#watched[n])) return;
-    this.#watched = users;
-    this.client.presence.listed = users;
-    this.client.changed();
+  /** @param {import('../logic/finder/finder.js').Found<Person>} found @returns {string} */
+  #describe({ total, isPartial }) {
+    if (isPartial) return !this.typed && this.#channel.about ? t.about.members(memberCountOf(this.#channel)) : '';
+    return total || !this.typed ? t.about.members(total) : t.people.nothing;
   }
 
   /** @param {string} user @returns {HTMLElement} */
@@ -129,14 +84,6 @@ export class MemberList extends View {
     /** @type {HTMLElement | null} */ (this.closest('[role=tabpanel]'))?.focus({ preventScroll: true });
     this.client.attempt(this.client.change('remove', this.#channel.name, { user }));
   }
-
-  /** @returns {void} */
-  #showMore() {
-    const firstNew = this.#limit;
-    this.#limit += PAGE;
-    this.update();
-    /** @type {HTMLElement | undefined} */ (this.querySelectorAll('.members .list-row')[firstNew])?.focus();
-  }
 }
 
 customElements.define('papo-members', MemberList);
@@ -147,10 +94,11 @@ export function personRow(client, user, note) {
   const title = people.label(user);
   const kind = kindOfPerson(client, user);
   const status = people.statusOf(user)?.text;
+  const { guest, removed } = people.get(user) ?? {};
   return row({
     symbol: drawSymbol(kind, title, people.pictureOf(user)),
     title,
-    tags: [botTag(kind), guestTag(people.get(user)?.guest)],
+    tags: [botTag(kind), guestTag(guest), deactivatedTag(removed)],
     detail: status && isolate(status),
     end: note && h('span', { class: 'hint' }, note),
     press: ({ currentTarget }) => openPersonCard(client, user, /** @type {HTMLElement} */ (currentTarget)),
@@ -159,9 +107,8 @@ export function personRow(client, user, note) {
 
 /** Asks whom to add to a channel. @param {Client} client @param {Conversation} channel @returns {void} */
 export function openAddMember(client, channel) {
-  const members = new Set(channel.about?.users);
-  const [input, suggestions] = personInput(client, 'invite', (user) => !members.has(user));
-  input.autofocus = true;
-  ask({ title: t.about.invite, text: texts.addText, action: t.about.addButton }, field(texts.person, h('span', null, input, suggestions)),
-    () => client.change('invite', channel.name, { user: client.people.resolve(input.value) }));
+  const person = new PersonInput(client, 'invite', texts.person, { outside: channel });
+  person.input.autofocus = true;
+  ask({ title: t.about.invite, text: texts.addText, action: t.about.addButton }, person.element,
+    async () => client.change('invite', channel.name, { user: await person.resolve() }));
 }

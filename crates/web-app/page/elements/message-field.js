@@ -1,6 +1,7 @@
 import { button, h, iconButton, isMac, isTouch, modifier } from '../dom.js';
 import { commandIn } from '../logic/commands.js';
 import { begunIn, endsInDoubtfulEmoji } from '../logic/completion.js';
+import { untilSettled } from '../logic/finder/finder.js';
 import { chordOf, formatOf, FORMATS } from '../logic/formatting.js';
 import { breakLine, nestItem, withoutEmptyItem } from '../logic/lists.js';
 import { endsInBlock, flawOf, tidy, withoutControls } from '../logic/outgoing.js';
@@ -10,8 +11,9 @@ import { t } from '../settings.js';
 import { outlineOf } from './clipboard.js';
 import { pickEmoji } from './emoji-picker.js';
 import { createFormatBar } from './format-bar.js';
+import { HeldKeys } from './held-keys.js';
 import { StyledText } from './styled-text.js';
-import { refreshSuggestions, suggestionsFor } from './suggestions.js';
+import { suggesterFor } from './suggestions.js';
 import { botTag, guestTag } from './symbol.js';
 import { TextPreview } from './text-preview.js';
 
@@ -47,12 +49,23 @@ export class MessageField {
   #chosen = -1;
   /** The sign of the word that is being completed; empty if none is. */
   #sign = '';
+  /** @type {import('./suggestions.js').Suggester | undefined} */
+  #suggester;
+  /** Whether better suggestions may be on their way. */
+  #isPending = false;
+  #held = new HeldKeys({
+    settle: () => untilSettled(this.#owner.client, () => this.#isPending),
+    press: (key) => this.#pressHeld(key),
+    type: (text) => this.#type(text),
+  });
   /** The text whose command waits for the chat. A second Enter must not repeat it. @type {string | undefined} */
   #submitting;
   /** The long texts that were pasted into this message. @type {string[]} */
   #pastes = [];
   /** Ends when a long text has become a file, or has failed to. @type {Promise<boolean> | undefined} */
   #attaching;
+  /** Ends when the text of the latest Enter has left the field, or was refused. @type {Promise<void> | undefined} */
+  #sending;
   #isReplacing = false;
   /** Whether an input method is composing a word. */
   isComposing = false;
@@ -74,11 +87,15 @@ export class MessageField {
     rows: 1, dir: 'auto', autocomplete: 'off', 'aria-autocomplete': 'list', 'aria-controls': this.#list.id,
     // What was pasted is complete, so the Enter after it must send it.
     oninput: (/** @type {InputEvent} */ { inputType }) => this.#isReplacing || this.#written(!/^(insertFrom|history)/.test(inputType)),
-    onbeforeinput: (/** @type {InputEvent} */ event) => this.#breakLine(event),
+    onbeforeinput: (/** @type {InputEvent} */ event) => this.#holdInput(event) || this.#breakLine(event),
     oncompositionstart: () => this.#setComposing(true),
     oncompositionend: () => this.#setComposing(false),
-    onkeydown: (/** @type {KeyboardEvent} */ event) => this.#press(event),
-    onblur: () => this.#complete(''),
+    onkeydown: (/** @type {KeyboardEvent} */ event) => this.#holdKey(event) || this.#press(event),
+    onmousedown: () => this.#held.release(),
+    onblur: () => {
+      this.#held.release();
+      this.#complete('');
+    },
     onclick: () => this.#complete(''),
   });
 
@@ -263,6 +280,55 @@ export class MessageField {
     this.#owner.written?.();
   }
 
+  /** Whether taking a suggestion would change nothing. @param {Suggestion} suggestion @returns {boolean} */
+  #isTyped({ text }) {
+    return text.trim().toLowerCase() === begunIn(this.#beforeCursor).join('').trim().toLowerCase();
+  }
+
+  /** Enter and Tab wait for the suggestions, which could otherwise send half a name. @param {KeyboardEvent} event @returns {boolean} whether it waits */
+  #holdKey(event) {
+    const { key, shiftKey, ctrlKey, metaKey, altKey, repeat, isComposing } = event;
+    const takes = (key === 'Enter' || key === 'Tab') && !(shiftKey || ctrlKey || metaKey || altKey || repeat || isComposing);
+    if (/^(Arrow.*|Home|End|Escape)$/.test(key) || (key === 'Enter' && !takes && !repeat)) this.#held.release();
+    const [first] = this.#suggestions;
+    const isDecided = this.#chosen > 0 || (!!first && this.#isTyped(first));
+    if (!takes || !(this.#held.isHolding || (this.#isPending && !isDecided))) return false;
+    event.preventDefault();
+    event.stopPropagation();
+    this.#held.hold({ key });
+    return true;
+  }
+
+  /** @param {InputEvent} event @returns {boolean} whether the input waits behind a key */
+  #holdInput(event) {
+    if (!this.#held.isHolding || this.#isReplacing) return false;
+    const { start, end } = this.draft;
+    const waits = event.inputType === 'insertText' && event.cancelable && start === end;
+    if (waits) {
+      event.preventDefault();
+      this.#held.hold({ text: event.data ?? '' });
+    } else this.#held.release();
+    return waits;
+  }
+
+  /** @param {string} key @returns {Promise<void>} */
+  async #pressHeld(key) {
+    const event = new KeyboardEvent('keydown', { key, cancelable: true });
+    this.#press(event);
+    // The keys after it belong to the next message.
+    await this.#sending;
+    if (key !== 'Enter' || event.defaultPrevented) return;
+    const draft = breakLine(this.draft);
+    if (draft) this.change(draft);
+    else this.#type('\n');
+  }
+
+  /** Inserts a text as if it were typed now. @param {string} text */
+  #type(text) {
+    this.textarea.setRangeText(text, this.draft.end, this.draft.end, 'end');
+    this.#written(document.activeElement === this.textarea);
+  }
+
   /** @param {KeyboardEvent} event */
   #press(event) {
     const { key, shiftKey } = event;
@@ -270,7 +336,7 @@ export class MessageField {
     if (key === 'Enter' && event.repeat && !shiftKey && !endsInBlock(this.#beforeCursor)) return event.preventDefault();
     const count = this.#suggestions.length;
     const chosen = this.#suggestions[this.#chosen];
-    const completes = chosen && chosen.text.trim().toLowerCase() !== begunIn(this.#beforeCursor).join('').toLowerCase();
+    const completes = chosen && !this.#isTyped(chosen);
     if (/^(ArrowLeft|ArrowRight|Home|End)$/.test(key)) this.#complete('');
     const format = formatOf(event, isMac());
     const chord = chordOf(event, isMac()) ?? '';
@@ -285,7 +351,7 @@ export class MessageField {
     else if (count && !shiftKey && ((key === 'Enter' && completes) || key === 'Tab')) this.#take(chosen ?? this.#suggestions[0]);
     else if (count && key === 'Escape') this.#complete('');
     // On a touch screen, Enter begins a new line, as it does in other apps there.
-    else if (key === 'Enter' && !shiftKey && !isTouch() && !endsInBlock(this.#beforeCursor)) this.submit();
+    else if (key === 'Enter' && !shiftKey && !isTouch() && !endsInBlock(this.#beforeCursor)) this.#sending = this.submit();
     else if (!this.#owner.press(event)) return;
     event.preventDefault();
     event.stopPropagation();
@@ -294,7 +360,7 @@ export class MessageField {
   /** Begins, continues or ends the suggestions. They follow what the client fetches meanwhile. @param {string} sign */
   #complete(sign) {
     const { client } = this.#owner;
-    if (sign && sign !== this.#sign) refreshSuggestions(this.#owner, sign);
+    if (sign && sign !== this.#sign) this.#suggester = suggesterFor(this.#owner, sign);
     this.#sign = sign;
     if (sign) client.addEventListener('change', this.#refresh);
     else client.removeEventListener('change', this.#refresh);
@@ -303,9 +369,10 @@ export class MessageField {
 
   #suggest() {
     const [sign, begun] = begunIn(this.#beforeCursor);
-    const suggestions = sign === this.#sign ? suggestionsFor(this.#owner, sign, begun) : [];
+    const { suggestions = [], isPending = false } = (sign === this.#sign && this.#suggester?.(begun)) || {};
+    this.#isPending = isPending;
     const before = this.#suggestions;
-    const shown = (/** @type {Suggestion[]} */ list) => JSON.stringify(list.map(({ text, label, hint }) => [text, label, hint]));
+    const shown = (/** @type {Suggestion[]} */ list) => JSON.stringify(list.map(({ text, label, hint, isVague }) => [text, label, hint, isVague]));
     if (before.length && shown(before) === shown(suggestions)) return;
     const chosen = suggestions.findIndex(({ text }) => this.#chosen > 0 && text && text === before[this.#chosen]?.text);
     this.#suggestions = suggestions;

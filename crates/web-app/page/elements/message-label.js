@@ -1,6 +1,7 @@
 import { hasContent } from '../logic/entry.js';
 import { referencesOf } from '../logic/forwards.js';
-import { plainText, withDisplayNames } from '../logic/tree.js';
+import { labelled } from '../logic/mention-names.js';
+import { plainText } from '../logic/tree.js';
 import { t } from '../settings.js';
 import { timeFormat } from '../time.js';
 import { savedText } from './saved-mark.js';
@@ -20,15 +21,14 @@ const shorten = (text) => (text.length > LONGEST ? `${text.slice(0, LONGEST).rep
  * @param {import('../logic/client.js').Client} client @returns {string}
  */
 export function describeMessage(row, client) {
-  const { people } = client;
   const { entry, replies, unread } = row;
-  const { files = [], mentions = [], write } = entry;
+  const { files = [], write } = entry;
   const { words, forwarded } = referencesOf(entry);
   const reactions = Object.values(entry.reactions ?? {}).flat().length;
   const absent = entry.text === '' ? t.timeline.fileRemoved : t.timeline.deleted;
   return [
     write?.failure && (entry.link ? t.timeline.editFailed : t.timeline.failed),
-    hasContent(entry) ? shorten(plainText(withDisplayNames(words, mentions.flatMap((user) => people.get(user) ?? [])))) : absent,
+    hasContent(entry) ? shorten(plainText(labelled(words, entry, client))) : absent,
     entry.text && entry.edited && t.timeline.edited,
     row.callState && t.calls[row.callState],
     row.callDetail,

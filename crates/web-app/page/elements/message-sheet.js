@@ -2,6 +2,7 @@
 import { h, iconButton } from '../dom.js';
 import { summaryOf } from '../logic/files/display.js';
 import { gistOf } from '../logic/forwards.js';
+import { withLabels } from '../logic/mention-names.js';
 import { keyOf } from '../logic/rows.js';
 import { openDialog } from '../parts/dialog.js';
 import { menuItem, openMenu, SEPARATOR } from '../parts/menu.js';
@@ -46,7 +47,7 @@ export function openMessageSheet(timeline, entry, held, omitted = []) {
   });
   const items = [...large, ...rows];
 
-  const gist = summaryOf(gistOf(entry, t.forwarding.mark), entry.files);
+  const gist = summaryOf(gistOf(withLabels(entry, client), t.forwarding.mark), entry.files);
   const reactions = offers('react') && drawReactionRow(timeline, entry, (action, emoji) => {
     sheet.close();
     choose(action, emoji);

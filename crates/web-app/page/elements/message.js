@@ -3,6 +3,7 @@ import { hasContent } from '../logic/entry.js';
 import { summaryOf } from '../logic/files/display.js';
 import { gistOf, referencesOf } from '../logic/forwards.js';
 import { withoutDayPeriod } from '../logic/language.js';
+import { withLabels } from '../logic/mention-names.js';
 import { isolate } from '../logic/names.js';
 import { pollOf, withoutVotes } from '../logic/polls/poll.js';
 import { isMention } from '../logic/progress.js';
@@ -78,9 +79,9 @@ function drawDay({ date, hasMenu }) {
   return h('div', { class: 'day' }, hasMenu ? button([name, icon('expand')], null, '', opens) : name);
 }
 
-/** Leads from a reply to its thread, where that is not shown. @param {MessageRow} row */
-function drawReplyTo({ entry: { id, reply_to, link }, root, list }) {
-  const excerpt = root ? summaryOf(gistOf(root, t.forwarding.mark), root.files) : '';
+/** Leads from a reply to its thread, where that is not shown. @param {MessageRow} row @param {Client} client */
+function drawReplyTo({ entry: { id, reply_to, link }, root, list }, client) {
+  const excerpt = root ? summaryOf(gistOf(withLabels(root, client), t.forwarding.mark), root.files) : '';
   return h('a', { class: 'reply-to', tabIndex: -1, href: link ? addressOfMessage(link, list) : routeTo(id, { thread: reply_to }, list) },
     icon('thread'), h('span', { class: 'name' }, t.activity.threads.replyTo(excerpt && isolate([...excerpt].slice(0, EXCERPT).join('')))));
 }
@@ -147,13 +148,13 @@ function drawMessage(row, client) {
     face || when,
     h('div', { class: 'body' },
       first && h('div', { class: 'head' }, name, bot && botTag('bot'), guestTag(client.people.isByGuest(entry)), when),
-      !!entry.reply_to && !isInThread && entry.listing?.isFirst !== false && drawReplyTo(row),
+      !!entry.reply_to && !isInThread && entry.listing?.isFirst !== false && drawReplyTo(row, client),
       entry.thread_title && !isInThread && h('p', { class: 'thread-title', dir: 'auto' }, entry.thread_title),
       hasLayout && blocks,
       words.length && !hasLayout ? drawText(poll?.question ?? words, entry, client, { isSought: isFound })
         : !hasContent(entry) && h('p', { class: 'deleted' }, text === '' ? t.timeline.fileRemoved : t.timeline.deleted),
       text && edited && h('span', { class: 'edited', title: moment.format(new Date(edited)) }, t.timeline.edited),
-      failure && drawFailure(write, failure),
+      failure && drawFailure(write, failure, client),
       own && words.length > 0 && !failure && mark,
       drawCallCard(row, client),
       poll && drawPollOptions(poll, entry, client),
@@ -168,7 +169,7 @@ function drawMessage(row, client) {
       !isSaving && drawSavedMark(row),
       isInThread && entry.also_to_channel
         && h('p', { class: 'also-sent' }, t.activity.threads[isRoom(client.store.get(entry.id)) ? 'alsoSent' : 'alsoSentToConversation']),
-      drawReactions(poll ? withoutVotes(entry, poll) : entry, client),
+      drawReactions(poll ? withoutVotes(entry) : entry, client),
       drawWaiting(entry, client),
       (replies > 0 || hasDraft) && drawThreadSummary(row, client)),
   );

@@ -3,6 +3,7 @@ import { button, h, iconButton, reconcile } from '../dom.js';
 import { summaryOf } from '../logic/files/display.js';
 import { gistOf } from '../logic/forwards.js';
 import { LastLines } from '../logic/last-lines.js';
+import { withLabels } from '../logic/mention-names.js';
 import { isolate } from '../logic/names.js';
 import { summarize } from '../logic/sections.js';
 import { titleOf } from '../logic/store.js';
@@ -108,7 +109,7 @@ export class PrivatePage extends View {
   /** @param {Conversation} conversation @param {Entry} entry @returns {string} */
   #lineOf({ group }, entry) {
     if (entry.deleted) return t.timeline.deleted;
-    const text = summaryOf(gistOf(entry, t.forwarding.mark), entry.files).slice(0, LONGEST);
+    const text = summaryOf(gistOf(withLabels(entry, this.client), t.forwarding.mark), entry.files).slice(0, LONGEST);
     if (entry.own) return `${t.frame.you}: ${isolate(text)}`;
     return group ? `${this.client.people.inSentence(entry.from)}: ${isolate(text)}` : text;
   }

@@ -1,13 +1,12 @@
 import { button, h, iconButton } from '../dom.js';
 import { isolate } from '../logic/names.js';
 import { ask } from '../parts/ask.js';
-import { field } from '../parts/forms.js';
-import { personInput } from '../parts/inputs.js';
 import { menuItem, openMenu } from '../parts/menu.js';
 import { t } from '../settings.js';
 import { Review } from './admin/review.js';
 import { explain } from './complaint.js';
 import { momentText, warning } from './page.js';
+import { PersonInput } from './person-input.js';
 
 /** With the sentence for its reason. @typedef {import('../logic/account-news.js').RefusedLogin & {why: string}} Login */
 
@@ -64,11 +63,11 @@ export class RefusedLogins extends Review {
   #connect(login) {
     const { client } = this;
     const { people } = client;
-    const [input, suggestions] = personInput(client, 'account', (user) => !people.get(user)?.bot);
-    input.value = login.suspended ? '' : people.get(login.account ?? '')?.user ?? '';
-    const fields = [drawLogin(login), !login.verified && warning(texts.noProof), field(texts.account, input), suggestions];
+    const person = new PersonInput(client, 'account', texts.account, { kinds: ['person', 'guest'] });
+    person.input.value = login.suspended ? '' : people.get(login.account ?? '')?.user ?? '';
+    const fields = [drawLogin(login), !login.verified && warning(texts.noProof), person.element];
     ask({ title: texts.connectTitle, text: texts.connectText, action: texts.connect }, fields, async () => {
-      const user = people.resolve(input.value);
+      const user = await person.resolve();
       const denied = user === client.user ? texts.ownAccount : t.logins.onlyOperator;
       await this.#send('connect_login', { identity: login.identity, user }).catch(explain({ denied }));
       people.refresh();

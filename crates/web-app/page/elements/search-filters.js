@@ -1,6 +1,7 @@
 /** Help with the filters of a search: buttons that choose them, and their explanation. */
 import { button, h, icon } from '../dom.js';
 import { nameFilter } from '../logic/filters.js';
+import { ALL_ACCOUNTS } from '../logic/finder/people.js';
 import { isRoom } from '../logic/store.js';
 import { openDialog } from '../parts/dialog.js';
 import { field, form } from '../parts/forms.js';
@@ -15,12 +16,24 @@ export function filterFor(conversation) {
   return nameFilter(t.search.keys.in, isChannel ? '#' : '@', (isRoom(conversation) && title) || name);
 }
 
+/** The same for the search field, where a group is named by its members. @param {Client} client @param {import('../logic/store.js').Conversation} conversation */
+export function shownFilterFor({ user, features }, conversation) {
+  const { group, about } = conversation;
+  // Until an upgrade from cluster version 5 is finished, a servidor may know a group only by its name.
+  if (!group || !features.offers('suspensions')) return filterFor(conversation);
+  const others = (about?.users ?? group).filter((member) => member !== user);
+  // A single name would mean the private conversation with that person.
+  const members = [...others, user, user].slice(0, Math.max(2, others.length));
+  return nameFilter(t.search.keys.in, '@', members.join(',@'));
+}
+
 /** @param {Client} client @param {(filter: string) => void} add @returns {HTMLElement[]} */
 export function filterButtons(client, add) {
   const { keys, filters } = t.search;
   const choosers = {
-    from: () => pickPerson(client, filters.from.title, (user) => add(nameFilter(keys.from, '@', user))),
-    in: () => pickConversation(client, filters.in.title, (id, title) => add(title ? nameFilter(keys.in, '#', title) : filterFor(client.store.get(id)))),
+    from: () => pickPerson(client, filters.from.title, (user) => add(nameFilter(keys.from, '@', user)), { kinds: [...ALL_ACCOUNTS, 'hook'] }),
+    in: () => pickConversation(client, filters.in.title, (id, title) =>
+      add(title ? nameFilter(keys.in, '#', title) : shownFilterFor(client, client.store.get(id)))),
     after: () => pickDate(filters.after.title, (date) => add(`${keys.after}:${date}`)),
     before: () => pickDate(filters.before.title, (date) => add(`${keys.before}:${date}`)),
   };

@@ -2,6 +2,7 @@
 import { h, icon } from '../dom.js';
 import { gistOf } from '../logic/forwards.js';
 import { excerptOf, splitAtMatches } from '../logic/highlights.js';
+import { withLabels } from '../logic/mention-names.js';
 import { isRoom, titleOf } from '../logic/store.js';
 import { addressOfMessage } from '../route.js';
 import { t } from '../settings.js';
@@ -17,8 +18,9 @@ const moment = timeFormat({ dateStyle: 'medium', timeStyle: 'short' });
 
 /** All that a hit shows, as plain data. @param {import('../logic/client.js').Client} client @param {import('../logic/search.js').Hit} hit */
 export function rowOf(client, hit) {
-  const { index, id, link = '', title, from, bot, timestamp, text, tree, files = [], highlights, excerpts = [], reply_to } = hit;
+  const { index, id, link = '', title, from, bot, timestamp, text, files = [], highlights, excerpts = [], reply_to } = hit;
   const { people, store } = client;
+  const { tree } = withLabels(hit, client);
   const conversation = store.get(id);
   // The page follows the names of only the user's own channels.
   const name = (!conversation.joined && title) || titleOf(conversation);

@@ -2,7 +2,7 @@
 import { isWithDeleted } from '../logic/store.js';
 import { goTo } from '../navigation.js';
 import { addressOfSearch } from '../route.js';
-import { filterFor } from './search-filters.js';
+import { shownFilterFor } from './search-filters.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 
@@ -22,6 +22,6 @@ export function openSearch(client, query) {
 export function searchIn(client, conversation) {
   client.search.forget();
   // A deleted account has no name to filter by.
-  begun.set(client, isWithDeleted(conversation) ? '' : `${filterFor(conversation)} `);
+  begun.set(client, isWithDeleted(conversation) ? '' : `${shownFilterFor(client, conversation)} `);
   goTo(addressOfSearch(client.search.order));
 }

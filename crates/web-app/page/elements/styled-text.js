@@ -48,10 +48,9 @@ export class StyledText {
     this.#scroll();
   }
 
-  /** In a large chat, the people whom the text mentions may have yet to arrive. @param {string} text */
+  /** The people whom the text mentions may have yet to arrive. @param {string} text */
   async #seek(text) {
     const { people } = this.#client;
-    if (!people.isPartial) return;
     const { version } = people;
     seekMentioned(people, text);
     await people.searched();

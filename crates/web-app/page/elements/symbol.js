@@ -23,6 +23,9 @@ export const botTag = (kind) => kind === 'bot' && h('span', { class: 'bot-tag' }
 /** The same for a guest. @param {boolean | undefined} isGuest @returns {HTMLElement | false} */
 export const guestTag = (isGuest) => !!isGuest && h('span', { class: 'guest-tag' }, t.accounts.guest.mark);
 
+/** The same for a deactivated account. @param {boolean | undefined} isDeactivated @returns {HTMLElement | false} */
+export const deactivatedTag = (isDeactivated) => !!isDeactivated && h('span', { class: 'deactivated-tag' }, t.team.people.removed);
+
 /** A person's picture, over initials on a colour that depends only on the name. @param {string} name @param {string} [id] of the picture */
 export function avatar(name, id) {
   const isDeleted = name === t.team.deletedAccount;

@@ -1,10 +1,10 @@
 /** What can be completed in the text field: names, channels, emoji and commands. */
 import { AT_SIGN, WORD_LETTER, WORD_START } from './mentions.js';
 import { endsInCode } from './outgoing.js';
-import { fold } from './text.js';
 
-/** The name of a person or a channel, as far as it is typed. It may have a space. */
-const NAME = String.raw`((?:[^\s@＠#＃:：,，]{1,64}(?: [^\s@＠#＃:：,，]{1,64})?)?)$`;
+const WORD = String.raw`[^\s@＠#＃:：,，]{1,64}`;
+/** The name of a person or a channel, as far as it is typed. A space after its first word may end it, but one after a later word does not. */
+const NAME = String.raw`((?:${WORD}(?:(?: ${WORD}){1,6} ?)?)?)$`;
 /** The beginnings at the end of a text, by their signs. Chinese and Japanese input methods type the wide forms of the signs. */
 const BEGUN = {
   '@': new RegExp(`${AT_SIGN}${NAME}`, 'u'),
@@ -32,21 +32,4 @@ export function begunIn(text) {
 export function endsInDoubtfulEmoji(text) {
   const [sign, begun] = begunIn(text);
   return sign === ':' && /[\p{L}\p{N}]$/u.test(text.slice(0, -begun.length - 1).slice(-2));
-}
-
-/**
- * Returns the items with a name in which a word begins with what was typed. An exact name comes first, since Enter takes the first item.
- * @template T @param {T[]} items @param {string} typed @param {(item: T) => string[]} namesOf @returns {T[]}
- */
-export function complete(items, typed, namesOf) {
-  // An input method may type wide letters.
-  const wanted = fold(typed.normalize('NFKC'));
-  /** @param {string} name */
-  const rank = (name) => {
-    const folded = fold(name.normalize('NFKC'));
-    if (name.toLowerCase() === typed.toLowerCase()) return 3;
-    return folded.startsWith(wanted) ? 2 : [...' _.-'].some((mark) => folded.includes(mark + wanted)) ? 1 : 0;
-  };
-  const ranked = items.map((item) => ({ item, rank: Math.max(...namesOf(item).map(rank)) }));
-  return ranked.filter(({ rank }) => rank).sort((a, b) => b.rank - a.rank).map(({ item }) => item);
 }

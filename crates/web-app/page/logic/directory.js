@@ -30,21 +30,19 @@ export class Directory {
   channels;
   /** The number of all channels. */
   total = 0;
-  /** The results of the latest search, to show until those of the next arrive. @type {Listing[]} */
-  lastFound = [];
   /** For administrators, the private channels and groups in which no active person is left. @type {string[]} */
   abandoned = [];
   /** Why the last fetch failed. @type {import('./outbox.js').Failure | undefined} */
   failure;
   /** Counts the changes of the channels' names. */
   version = 0;
+  /** The chat's searches, with the keys of `find_channels`. @type {Searches<Found>} */
+  searches = new Searches((keys) => this.#search(keys), (isNew) => this.#found(isNew));
 
   #refresh = throttle(() => this.#fetch(), PAUSE);
   #fetchedAt = 0;
   /** Whether a screen needs the whole list, however long it is. */
   #needsAll = false;
-  /** @type {Searches<Found>} */
-  #searches = new Searches((keys) => this.#search(keys), (isNew) => this.#found(isNew));
   /** What was searched for texts in the present period. */
   #forTexts = { since: 0, queries: /** @type {Set<string>} */ (new Set()) };
   #chat;
@@ -75,21 +73,6 @@ export class Directory {
     this.refresh();
   }
 
-  /** Lets the chat search, with the keys of `find_channels`. Only for a partial list. @param {object} keys @returns {Found | undefined} */
-  search(keys) {
-    return this.#searches.get(keys);
-  }
-
-  /** Waits for the searches that are on their way. @returns {Promise<unknown>} */
-  searched() {
-    return this.#searches.settled();
-  }
-
-  /** Channels among which are those whose names begin with a text, as far as they have arrived. @param {string} text @returns {Listing[]} */
-  around(text) {
-    return (this.isPartial ? this.search({ query: text, limit: NAMESAKES })?.channels : this.channels) ?? [];
-  }
-
   /** Channels among which are those whose names begin a text. @param {string} text @returns {Listing[]} */
   beginning(text) {
     if (!this.isPartial) return this.channels ?? [];
@@ -100,7 +83,7 @@ export class Directory {
       const query = text.slice(0, index + word.length);
       if (!queries.has(query) && queries.size >= MOST_FOR_TEXTS) break;
       queries.add(query);
-      const { channels = [], total = 0 } = this.search({ query, limit: NAMESAKES }) ?? {};
+      const { channels = [], total = 0 } = this.searches.get({ query, limit: NAMESAKES }) ?? {};
       found.push(...channels);
       // Names may have spaces, so further words narrow down a search that has found too many.
       if (total <= NAMESAKES) break;
@@ -110,14 +93,15 @@ export class Directory {
 
   /** @param {string} name a channel's first name @returns {Listing | undefined} */
   get(name) {
-    return this.around(name).find(({ channel }) => channel === name);
+    const listings = this.isPartial ? this.searches.get({ query: name, limit: NAMESAKES })?.channels : this.channels;
+    return listings?.find(({ channel }) => channel === name);
   }
 
   /** @returns {Promise<void>} */
   async #fetch() {
     const { ask, changed } = this.#chat;
     const names = () => JSON.stringify(this.channels?.map(({ channel, title }) => [channel, title]));
-    this.#searches.outdate();
+    this.searches.outdate();
     try {
       const before = names();
       // A chat that cannot search ignores the limit.
@@ -138,7 +122,6 @@ export class Directory {
   /** @param {object} keys @returns {Promise<Found>} */
   async #search(keys) {
     const { channels, total } = await this.#chat.ask('find_channels', keys);
-    this.lastFound = channels;
     return { channels, total };
   }
 

@@ -7,7 +7,6 @@ import { keyOf } from './names.js';
  * @property {(user: string) => Person | undefined} find
  * @property {() => Person[]} all
  * @property {(found: Person[], missing: string[]) => void} merge
- * @property {(since: number) => void} doubt  Is called if an account may have been deleted after that index.
  */
 
 /** The most names in one request. */
@@ -71,12 +70,6 @@ export class PartialPeople {
     }, LATER);
   }
 
-  /** Returns those of these names that are no accounts, and keeps nobody. @param {string[]} users @param {number} since @returns {Promise<string[]>} */
-  async findMissing(users, since) {
-    const answers = await Promise.all(inRequests(users).map((some) => this.#ask('find_people', { users: some, since })));
-    return answers.flatMap(({ missing = [] }) => missing);
-  }
-
   /** @param {string} user @returns {boolean} whether a request is needed */
   #note(user) {
     const key = keyOf(user);
@@ -104,11 +97,12 @@ export class PartialPeople {
   }
 
   /** Adds the people of an answer to `find_people`. @param {import('./connection.js').ChatEvent} answer */
-  adopt({ people, ambiguous = [], missing = [], accounts = 0, index }) {
+  adopt({ people, ambiguous = [], hooks = [], missing = [], accounts = 0, index }) {
     this.accounts = accounts;
     // These people were not known when later changes were fetched.
     if (this.index) this.index = Math.min(this.index, index);
-    const found = people.map((/** @type {Person} */ person) => ({ ...person, ambiguous: ambiguous.includes(person.user), asOf: index }));
+    const found = /** @type {Person[]} */ (people).filter(({ user }) => !hooks.includes(user))
+      .map((person) => ({ ...person, ambiguous: ambiguous.includes(person.user), asOf: index }));
     for (const { user } of found) this.#missing.delete(keyOf(user));
     for (const user of missing) this.#missing.set(keyOf(user), user);
     this.#holder.merge(found, missing);
@@ -135,7 +129,6 @@ export class PartialPeople {
     const changed = people.map((/** @type {Person} */ { user }) => user);
     // The name of a deleted account is erased, so only the chat can tell whether it is known here.
     const checksAll = stale || !!gaps || changed.includes(this.#user);
-    if (stale || gaps) this.#holder.doubt(since);
     this.index = index;
     try {
       if (checksAll) await this.#lookUp(this.#known, since);

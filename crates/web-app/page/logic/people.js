@@ -2,7 +2,6 @@ import { alarm } from './alarm.js';
 import { isLong } from './long-lists.js';
 import { isolate, keyOf, labelsOf, personIn } from './names.js';
 import { PartialPeople } from './partial-people.js';
-import { PASSING } from './request-error.js';
 import { Searches } from './searches.js';
 import { fold } from './text.js';
 import { throttle } from './throttle.js';
@@ -16,7 +15,7 @@ import { throttle } from './throttle.js';
  */
 /** @typedef {{text?: string, until?: string}} Status */
 /** @typedef {{people: Person[], index: number}} Fetched */
-/** The names that a search has found, the best first, and the number of all results. @typedef {{users: string[], total: number}} Found */
+/** The names that a search has found, the best first, and the number of all. @typedef {{users: string[], hooks?: string[], total: number}} Found */
 /** Who wrote a message. @typedef {{from: string, bot?: boolean}} Author */
 /**
  * What a list needs of the client.
@@ -56,8 +55,8 @@ export class People {
   version = 0;
   /** What to call deleted accounts, in the page's language. */
   deletedLabel = DELETED;
-  /** Names accounts that a partial list need not hold, but whose deletion it must report. @type {() => string[]} */
-  alsoWatched = () => [];
+  /** The chat's searches, with the keys of `find_people`. A partial list gains those who are found. @type {Searches<Found>} */
+  searches = new Searches((keys) => this.#search(keys), () => this.#chat.changed());
 
   /** @type {Map<string, Person>} */
   #people = new Map();
@@ -78,8 +77,6 @@ export class People {
   #partial;
   /** Whether a screen needs the whole list, however long it is. */
   #needsAll = false;
-  /** @type {Searches<Found>} */
-  #searches = new Searches((keys) => this.#search(keys), () => this.#chat.changed());
   #chat;
   #fetched;
   #user;
@@ -202,19 +199,14 @@ export class People {
     return unknown.length ? this.#partial?.settled() : undefined;
   }
 
-  /** Lets the chat search, with the keys of `find_people`. A partial list gains those who are found. @param {object} keys @returns {Found | undefined} */
-  search(keys) {
-    return this.#searches.get(keys);
-  }
-
   /** Makes sure that the list gets those whom a typed text may mean. @param {string} typed @param {object} [keys] further ones of `find_people` */
   seek(typed, keys) {
-    if (this.#partial) this.search({ query: typed.trim(), ...keys });
+    if (this.#partial) this.searches.get({ query: typed.trim(), ...keys });
   }
 
   /** Waits until the list has those who were sought. @returns {Promise<unknown>} */
   searched() {
-    return this.#searches.settled();
+    return this.searches.settled();
   }
 
   /** The active administrators. @returns {Person[]} */
@@ -229,7 +221,6 @@ export class People {
       find: (/** @type {string} */ user) => this.#people.get(keyOf(user)),
       all: () => this.all(),
       merge: (/** @type {Person[]} */ found, /** @type {string[]} */ missing) => this.#merge(found, missing),
-      doubt: (/** @type {number} */ since) => this.#checkWatched(since),
     };
     this.#partial ??= new PartialPeople(this.#chat.ask, holder, this.#user);
   }
@@ -267,7 +258,7 @@ export class People {
     // Fetches that are on their way also have an index of the lost history.
     if (event === 'restored') [this.#index, this.#adopted] = [undefined, this.#fetches + 1];
     if (event === 'restored') this.#forgetIndexes();
-    if (['member_joined', 'member_left'].includes(event) || ['invite', 'remove'].includes(service)) this.#searches.outdate();
+    if (['member_joined', 'member_left'].includes(event) || ['invite', 'remove'].includes(service)) this.searches.outdate();
     // The signal `person` reaches only those who share a channel with the person. Others notice when a request is refused.
     if (event === 'restored' || reason === 'no_such_user') this.refresh();
     else if (event === 'member_joined') this.expect(user);
@@ -300,7 +291,7 @@ export class People {
 
   /** Fetches the list now. @returns {Promise<void>} */
   async fetch() {
-    this.#searches.outdate();
+    this.searches.outdate();
     try {
       if (!this.#partial || this.#needsAll) {
         if (!(await this.#fetchWhole())) return;
@@ -333,20 +324,11 @@ export class People {
     return true;
   }
 
-  /** @param {number} since @returns {Promise<void>} */
-  async #checkWatched(since) {
-    const unknown = this.alsoWatched().filter((user) => !this.has(user) && !isDeleted(user));
-    const gone = await this.#partial?.findMissing(unknown, since).catch(({ reason }) => {
-      if (PASSING.has(reason)) setTimeout(() => this.#checkWatched(since), RETRY);
-    });
-    if (gone?.length) this.#fetched(gone);
-  }
-
   /** @param {object} keys @returns {Promise<Found>} */
   async #search(keys) {
     const answer = await this.#chat.ask('find_people', keys);
     this.#partial?.adopt(answer);
-    return { users: answer.people.map((/** @type {Person} */ { user }) => user), total: answer.total };
+    return { users: answer.people.map((/** @type {Person} */ { user }) => user), hooks: answer.hooks, total: answer.total };
   }
 
   /** @param {Person[]} found @param {string[]} missing */

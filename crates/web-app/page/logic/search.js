@@ -1,3 +1,4 @@
+import { isDeletion } from './deleted-accounts.js';
 import { afterEvent, isIncomplete, isOlder, ofMessage } from './entry.js';
 import { withoutControls } from './outgoing.js';
 
@@ -246,7 +247,7 @@ export class Search {
     const { store } = this.#client;
     if (event.event === 'restored') return void this.start(this.query);
     // After a pause, the events of a channel that the user is not in are missing.
-    if (event.event === 'caught_up') return void this.check();
+    if (event.event === 'caught_up' || isDeletion(event)) return void this.check();
     if (event.event === 'happened') this.hits = this.hits.flatMap((hit) => this.#after(hit, event) ?? []);
     if (event.event === 'left') {
       // The check brings back the hits of a channel that the user can still read.

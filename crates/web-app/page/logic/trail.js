@@ -44,8 +44,9 @@ function beneathConversation(trail, address) {
   const list = listOfAddress(address);
   const conversation = routeTo(id, undefined, list);
   const origin = list ? [HOME, list] : beforeConversation(trail);
-  // A list opens a thread without its conversation.
-  const passesConversation = !!panel && (!list || trail.includes(conversation));
+  // A list opens a thread without its conversation, and so do the results of a search.
+  const isListed = !!list || isSearch(origin.at(-1) ?? HOME);
+  const passesConversation = !!panel && (!isListed || trail.includes(conversation));
   return passesConversation ? [...origin, conversation] : origin;
 }
 

@@ -10,7 +10,7 @@ const SIGN = new RegExp(String.raw`${AT_SIGN}(?=\S)`, 'gu');
 const GOES_ON = new RegExp(`^[-_.]?${WORD_LETTER}`, 'u');
 /** The line below a table's heading: in Markdown, from a database's shell, or of box drawing characters. */
 const RULE = /^(?=.*[-=─━═]{3})(?=.*[|+┼╋╪╬╇])[-=+|:\s\u2500-\u257f]+$/;
-const INLINE = ['strong', 'emphasis', 'strike', 'link', 'code', 'mention', 'task', 'cell'];
+const INLINE = ['strong', 'emphasis', 'strike', 'link', 'code', 'mention', 'task', 'cell', 'time'];
 /** A web address without a user before its host. It ends before quotation marks, direction marks and unpaired parentheses. */
 const ADDRESS = /(?<![\w@./])(?:https?:\/\/|www\.)(?![^\s/]*[@\\])[\p{L}\p{N}](?:[^\s\p{C}()<>"`“”„‘«»…—。，、（）「」]|\([^\s\p{C}()]*\))*/giu;
 
@@ -20,7 +20,7 @@ const ADDRESS = /(?<![\w@./])(?:https?:\/\/|www\.)(?![^\s/]*[@\\])[\p{L}\p{N}](?
  */
 export const withDisplayNames = (nodes, called) => nodes.flatMap((node) => {
   if (typeof node === 'string') return splitAtNames(node, called);
-  return node.children && !['link', 'verbatim'].includes(node.type) ? { ...node, children: withDisplayNames(node.children, called) } : node;
+  return node.children && !['link', 'verbatim', 'time'].includes(node.type) ? { ...node, children: withDisplayNames(node.children, called) } : node;
 });
 
 /** @param {string} text @param {Person[]} called @returns {TextNode[]} */
@@ -34,7 +34,7 @@ function splitAtNames(text, called) {
     const [longest, next] = called.flatMap(({ user, display_name = '' }) =>
       [display_name, display_name.split(' ')[0]].filter(fits).slice(0, 1).map(({ length }) => ({ user, length }))).sort((a, b) => b.length - a.length);
     if (index < done || !longest || longest.length === next?.length) continue;
-    parts.push(text.slice(done, index), { type: 'mention', user: longest.user });
+    parts.push(text.slice(done, index), { type: 'mention', user: longest.user, text: text.slice(index, index + 1 + longest.length) });
     done = index + 1 + longest.length;
   }
   return [...parts, text.slice(done)].filter(Boolean);

@@ -1,4 +1,4 @@
-import { button, h, icon, redraw } from '../dom.js';
+import { button, h, icon, keep, redraw } from '../dom.js';
 import { personIn } from '../logic/names.js';
 import { search } from '../logic/text.js';
 import { t } from '../settings.js';
@@ -11,16 +11,14 @@ const SUGGESTED = 50;
 export const checkbox = (input, label, hint) => h('label', { class: 'check' }, input, h('span', null, label, h('span', { class: 'hint' }, hint)));
 
 /**
- * A checkbox for a rule of the chat. It returns to its state unless `change` resolves to true.
- * @param {{name: string, label: string, hint: string, isOn: boolean}} rule @param {(isOn: boolean) => Promise<boolean>} change @returns {HTMLElement}
+ * A checkbox for a rule of the chat. It returns to its state after `change`, unless a redraw has replaced it by one with the new state.
+ * @param {{name: string, label: string, hint: string, isOn: boolean, isFixed?: boolean}} rule
+ * @param {(isOn: boolean) => Promise<unknown>} change @returns {HTMLElement}
  */
-export function ruleSwitch({ name, label, hint, isOn }, change) {
-  const input = h('input', { type: 'checkbox', name, checked: isOn, onchange: () => element.requestSubmit() });
-  const toggle = async () => {
-    if (await change(!isOn)) isOn = !isOn;
-  };
-  const element = form(() => toggle().finally(() => (input.checked = isOn)), checkbox(input, label, hint));
-  return element;
+export function ruleSwitch({ name, label, hint, isOn, isFixed = false }, change) {
+  const input = h('input', { type: 'checkbox', name, checked: isOn, disabled: isFixed, onchange: () => element.requestSubmit() });
+  const element = form(() => change(!isOn).finally(() => (input.checked = isOn)), checkbox(input, label, hint));
+  return keep(`${name} ${isOn} ${isFixed}`, element);
 }
 
 /**

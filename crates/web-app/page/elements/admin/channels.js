@@ -1,9 +1,10 @@
 /** The section Channels: which channels newcomers join, the archived and abandoned ones, and all handles. */
 import { button, h, redraw } from '../../dom.js';
+import { channelFinder, nameOf } from '../../logic/finder/channels.js';
 import { isolate } from '../../logic/names.js';
 import { t } from '../../settings.js';
 import { AbandonedChannels } from '../abandoned-channels.js';
-import { ChannelList, nameOf } from '../channel-list.js';
+import { ChannelList } from '../channel-list.js';
 import { filterField } from '../page.js';
 import { View } from '../view.js';
 import { filterBar } from './filters.js';
@@ -20,6 +21,9 @@ const FILTERS = {
   private: (listing) => listing.private,
   archived: (listing) => listing.archived,
 };
+
+/** @param {import('../../logic/client.js').Client} client @param {string} filter */
+const finderOf = (client, filter) => channelFinder(client, { managed: FILTERS[filter], bySubject: true, similar: true });
 
 class ManagedChannels extends ChannelList {
   isWhole = true;
@@ -46,6 +50,8 @@ customElements.define('papo-managed-channels', ManagedChannels);
 
 class ChannelsSection extends View {
   #chosen = 'all';
+  /** One for each filter. @type {Map<string, import('../../logic/finder/finder.js').Finder<Listing>>} */
+  #counters = new Map();
   #filters = h('div');
   #list = new ManagedChannels();
 
@@ -54,20 +60,19 @@ class ChannelsSection extends View {
     const abandoned = Object.assign(new AbandonedChannels(), { client });
     const handles = Object.assign(new AllHandles(), { client });
     this.#list.client = client;
-    client.directory.loadAll();
+    this.#counters = new Map(Object.keys(FILTERS).map((name) => [name, finderOf(client, name)]));
+    this.#list.finder = finderOf(client, this.#chosen);
     this.replaceChildren(abandoned, handles, filterField(this.#list, t.browse.search), this.#filters, h('p', { class: 'hint' }, texts.hint), this.#list);
   }
 
   update() {
-    const { channels = [] } = this.client.directory;
-    const filters = Object.entries(FILTERS).map(([name, includes]) => ({ name, label: texts.filters[name], count: channels.filter(includes).length }));
-    redraw(this.#filters, filterBar(filters, this.#chosen, (name) => this.#choose(name)));
+    redraw(this.#filters, filterBar(this.#counters, texts.filters, this.#chosen, (name) => this.#choose(name)));
   }
 
   /** @param {string} name */
   #choose(name) {
     this.#chosen = name;
-    this.#list.includes = FILTERS[name];
+    this.#list.finder = finderOf(this.client, name);
     this.client.changed();
   }
 }

@@ -1,9 +1,9 @@
 import { button, h } from '../../dom.js';
+import { nameOf } from '../../logic/finder/channels.js';
 import { isolate } from '../../logic/names.js';
 import { confirm } from '../../parts/dialog.js';
 import { row } from '../../parts/row.js';
 import { t } from '../../settings.js';
-import { nameOf } from '../channel-list.js';
 import { Review } from './review.js';
 
 const texts = t.handles.all;

@@ -1,5 +1,6 @@
 /** The section People: all accounts, and the logins and doubled accounts that wait for a decision. */
 import { h, icon, redraw } from '../../dom.js';
+import { ALL_ACCOUNTS, peopleFinder } from '../../logic/finder/people.js';
 import { fetchInvitations } from '../../logic/invitation.js';
 import { isolate } from '../../logic/names.js';
 import { fetchSuspensions } from '../../logic/suspensions.js';
@@ -24,11 +25,11 @@ const FILTERS = {
   deactivated: ({ removed }) => removed,
 };
 
+/** @param {import('../../logic/client.js').Client} client @param {string} filter */
+const finderOf = (client, filter) => peopleFinder(client, { kinds: ALL_ACCOUNTS, managed: FILTERS[filter], similar: true });
+
 /** A row opens what administrators do with the account. */
 class AccountList extends PeopleList {
-  includes = FILTERS.all;
-  needsAll = true;
-
   /** @type {Map<string, import('../../logic/invitation.js').Invitation['mail']>} */
   #mails = new Map();
   /** @type {Map<string, import('../../logic/suspensions.js').Suspension>} */
@@ -53,9 +54,9 @@ class AccountList extends PeopleList {
   }
 
   /** @param {import('../people-list.js').Item} item @returns {HTMLElement} */
-  drawRow({ person, kind, status }) {
+  drawRow({ person, label, kind, status }) {
     const { client } = this;
-    const { user, label, avatar, removed } = person;
+    const { user, avatar, removed } = person;
     return row({
       symbol: drawSymbol(kind, label, avatar), title: label, tags: accountTags(person), detail: status, end: icon('forward'),
       press: () => openManagement(client, user).addEventListener('close', () => this.refresh()),
@@ -67,7 +68,8 @@ customElements.define('papo-account-list', AccountList);
 
 class PeopleSection extends View {
   #chosen = 'all';
-  #countedVersion = -1;
+  /** One for each filter. @type {Map<string, import('../../logic/finder/finder.js').Finder<import('../../logic/people.js').Person>>} */
+  #counters = new Map();
   #filters = h('div');
   #list = new AccountList();
 
@@ -76,26 +78,19 @@ class PeopleSection extends View {
     const refused = Object.assign(new RefusedLogins(), { client });
     const doubles = Object.assign(new Doubles(), { client });
     this.#list.client = client;
-    client.people.loadAll();
+    this.#counters = new Map(Object.keys(FILTERS).map((name) => [name, finderOf(client, name)]));
+    this.#list.finder = finderOf(client, this.#chosen);
     this.replaceChildren(refused, doubles, filterField(this.#list, t.admin.people.search), this.#filters, this.#list);
   }
 
   update() {
-    const { people } = this.client;
-    // Counting a large company at every event would be slow.
-    if (this.#countedVersion === people.version || people.isPartial) return;
-    this.#countedVersion = people.version;
-    const everybody = people.all();
-    const labels = t.admin.people.filters;
-    const filters = Object.entries(FILTERS).map(([name, includes]) => ({ name, label: labels[name], count: everybody.filter(includes).length }));
-    redraw(this.#filters, filterBar(filters, this.#chosen, (name) => this.#choose(name)));
+    redraw(this.#filters, filterBar(this.#counters, t.admin.people.filters, this.#chosen, (name) => this.#choose(name)));
   }
 
   /** @param {string} name */
   #choose(name) {
     this.#chosen = name;
-    this.#countedVersion = -1;
-    this.#list.includes = FILTERS[name];
+    this.#list.finder = finderOf(this.client, name);
     this.client.changed();
   }
 }

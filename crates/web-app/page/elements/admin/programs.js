@@ -1,5 +1,6 @@
 /** The section Programs: the chat's bots and webhooks. */
 import { button, h, icon } from '../../dom.js';
+import { nameOf } from '../../logic/finder/channels.js';
 import { isolate } from '../../logic/names.js';
 import { openDialog } from '../../parts/dialog.js';
 import { section } from '../../parts/forms.js';
@@ -7,7 +8,6 @@ import { row, rowList } from '../../parts/row.js';
 import { TOKENS } from '../../route.js';
 import { t } from '../../settings.js';
 import { botsSection } from '../bots.js';
-import { nameOf } from '../channel-list.js';
 import { hooksSection } from '../hooks.js';
 import { momentText } from '../page.js';
 import { pickChannel } from '../pickers.js';

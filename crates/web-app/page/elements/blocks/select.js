@@ -2,12 +2,14 @@
 import { button, h, icon, iconButton, redraw } from '../../dom.js';
 import { includes, mostValues } from '../../logic/blocks/layout.js';
 import { Suggestions } from '../../logic/blocks/suggestions.js';
+import { ACTIVE } from '../../logic/finder/people.js';
 import { labelOf } from '../../logic/store.js';
 import { plainText } from '../../logic/tree.js';
 import { openMenu } from '../../parts/menu.js';
 import { row } from '../../parts/row.js';
 import { t } from '../../settings.js';
-import { conversationsByKind, pickLive } from '../pickers.js';
+import { conversationItem, Offers } from '../offers.js';
+import { pick } from '../picker.js';
 import { idsOf, nameOf } from './surface.js';
 
 /** @typedef {import('../../logic/blocks/layout.js').Field} Field */
@@ -67,9 +69,20 @@ function openShortMenu(surface, field, anchor) {
   rows.find((one) => one.hasAttribute('aria-current'))?.focus();
 }
 
-/** @param {Surface} surface @param {Field} field @param {Choice[]} [suggested] @param {string} [typed] @returns {Offer[]} */
-function offersOf({ client }, { element }, suggested, typed = '') {
-  if (element.type === 'conversations') return conversationsByKind(client, (kind) => includes(element, kind), typed);
+/** @param {Surface['client']} client @param {Field['element']} menu @returns {import('../offers.js').Parts} */
+function conversationsOf(client, menu) {
+  const channels = /** @type {const} */ (['public', 'private']).filter((kind) => includes(menu, kind));
+  const people = ACTIVE.filter((kind) => includes(menu, kind === 'bot' ? 'bots' : 'people'));
+  const groups = client.store.list().people.filter(({ group }) => group && includes(menu, 'groups'));
+  return {
+    channels: channels.length ? { kinds: channels } : undefined,
+    people: people.length ? { kinds: people } : undefined,
+    last: () => groups.map((group) => conversationItem(client, group)),
+  };
+}
+
+/** @param {Field} field @param {Choice[]} [suggested] @returns {Offer[]} */
+function offersOf({ element }, suggested) {
   return (suggested ?? element.options ?? []).map((option) => {
     const { label, value, proof, group } = option;
     return { key: suggested ? JSON.stringify({ label, value, proof }) : value, name: label, detail: descriptionOf(option), group };
@@ -86,15 +99,17 @@ function openPicker(surface, field, anchor) {
   const before = form.get(field);
   const chosen = new Map(before.map((value) => [identityOf(value), value]));
   const suggestions = type === 'external' ? new Suggestions(min_length, (query) => surface.host.suggest({ ...idsOf(field), query }), update) : undefined;
-  const list = (typed = '') => offersOf(surface, field, suggestions?.options, typed).map(({ key = '', ...offer }) => ({
-    ...offer, key, isChosen: chosen.has(identityOf(key)), keepsOpen: multiple,
-    choose: () => (multiple ? toggle(key) : surface.choose(field, [key], { label: offer.name })),
-  }));
+  const adapt = (/** @type {Offer} */ { key = '', name }) => ({
+    isChosen: chosen.has(identityOf(key)), keepsOpen: multiple,
+    choose: () => (multiple ? toggle(key) : surface.choose(field, [key], { label: name })),
+  });
+  const list = () => offersOf(field, suggestions?.options).map((offer) => ({ ...offer, ...adapt(offer) }));
   const chips = h('div', { class: 'chips' });
   const footer = multiple ? h('div', { class: 'buttons block-chosen' }, chips, button(t.blocks.done, () => picker.dialog.close(), 'primary')) : undefined;
   const search = suggestions && ((/** @type {string} */ query) => suggestions.search(query));
-  const texts = { title: nameOf(field), placeholder: t.blocks.search, nothing: t.blocks.nothing, more: t.blocks.more };
-  const picker = pickLive(client, { ...texts, anchor, search }, list, footer);
+  const offers = type === 'conversations' ? new Offers(client, { ...conversationsOf(client, field.element), adapt }) : undefined;
+  const texts = { title: nameOf(field), placeholder: t.blocks.search, nothing: t.blocks.nothing };
+  const picker = pick({ ...texts, anchor, search, offers, items: list() }, footer);
 
   /** @param {string} value */
   function toggle(value) {
@@ -119,7 +134,4 @@ function openPicker(surface, field, anchor) {
   });
   if (search) search('');
   else if (multiple) update();
-  if (type !== 'conversations') return;
-  client.people.refresh();
-  client.directory.refresh();
 }

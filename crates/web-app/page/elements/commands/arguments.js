@@ -1,9 +1,8 @@
 /** Finds the people and the conversations that commands name. */
 import { addressees } from '../../logic/commands.js';
+import { peopleAtStartOf } from '../../logic/finder/named.js';
 import { channelIn } from '../../logic/names.js';
-import { RequestError } from '../../logic/request-error.js';
 import { titleOf } from '../../logic/store.js';
-import { within } from '../../logic/waits.js';
 import { t } from '../../settings.js';
 import { complaint } from '../complaint.js';
 
@@ -11,34 +10,13 @@ import { complaint } from '../complaint.js';
 /** @typedef {import('../../logic/commands.js').Command} Command */
 /** @typedef {import('../../logic/store.js').Conversation} Conversation */
 
-/** How long a command waits for a list of people, commands or emoji, in milliseconds. The connection may be dead without a sign. */
+/** How long a command waits for a list of commands or emoji, in milliseconds. The connection may be dead without a sign. */
 export const PATIENCE = 5000;
-
-/** The most words of a name that are looked for in a large chat. */
-const NAME_WORDS = 5;
-
-/**
- * The list of people may lack somebody who has just registered, and a partial one lacks most.
- * @param {Destination['client']} client @param {string} text @returns {Promise<string[] | undefined>} accounts that the list may still
- *   lack, or nothing if a search has failed
- */
-async function fetchCandidates({ people, connection }, text) {
-  if (!people.isPartial) return (await connection.ask('users')).users;
-  await people.fetch();
-  const words = text.replace(/^@?["“]?@?/, '').split(/\s+/, NAME_WORDS);
-  const searches = words.map((_, n) => ({ query: words.slice(0, n + 1).join(' ').replace(/[,:"”]+$/, '') }));
-  for (const keys of searches) people.search(keys);
-  await people.searched();
-  return searches.every((keys) => people.search(keys)) ? [] : undefined;
-}
 
 /** The one person whose name begins a command's arguments. @param {Destination} destination @param {Command} command @returns {Promise<{user: string, rest: string}>} */
 export async function addressee({ client }, { kind, word, rest }) {
   if (!rest) throw complaint(t.commands.needsName(word));
-  const users = await within(client.connection.state === 'online' ? fetchCandidates(client, rest) : undefined, PATIENCE);
-  // Among the few people of a partial list, `/msg Ana Silva …` could find only Ana.
-  if (!users && client.people.isPartial) throw new RequestError({ reason: 'offline' });
-  const found = addressees(rest, [...client.people.active(), ...(users ?? []).filter((user) => !client.people.get(user)).map((user) => ({ user }))]);
+  const found = addressees(rest, await peopleAtStartOf(client, rest));
   // Nothing follows the name of whom one adds, so `/invite Jo Lima` cannot mean Jo.
   const whole = kind === 'message' || kind === 'remind' ? [] : found.filter((one) => !one.rest);
   if (whole.length === 1) return whole[0];

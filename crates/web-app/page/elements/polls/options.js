@@ -1,7 +1,8 @@
 /** The options of a poll, under its question. */
 import { button, h, icon } from '../../dom.js';
+import { withMentions } from '../../logic/mention-names.js';
 import { NUMBERS, votersOf } from '../../logic/polls/poll.js';
-import { plainText, withDisplayNames } from '../../logic/tree.js';
+import { plainText } from '../../logic/tree.js';
 import { t } from '../../settings.js';
 import { drawTree } from '../formatted.js';
 
@@ -20,7 +21,6 @@ export function drawPollOptions({ question, options }, entry, client) {
   const votes = options.map(({ emoji }) => votersOf(entry, emoji));
   const total = new Set(votes.flat()).size;
   const mayVote = client.may(store.get(entry.id), 'react', entry);
-  const called = (entry.mentions ?? []).flatMap((name) => people.get(name) ?? []);
   const items = options.map(({ emoji, words }, n) => {
     const voters = votes[n];
     const number = NUMBERS.indexOf(emoji) + 1;
@@ -34,7 +34,7 @@ export function drawPollOptions({ question, options }, entry, client) {
     const bar = h('span', { class: 'poll-bar' });
     bar.style.setProperty('--share', `${Math.round((100 * voters.length) / (total || 1))}%`);
     return h('li', null, vote,
-      h('span', { class: 'text', dir: 'auto' }, drawTree(withDisplayNames(words, called), client)),
+      h('span', { class: 'text', dir: 'auto' }, drawTree(withMentions(words, entry, client), client)),
       h('span', { class: 'voters name' }, names, voters.length > NAMED && ` +${voters.length - NAMED}`),
       h('span', { class: 'poll-count', 'aria-hidden': 'true' }, String(voters.length)),
       bar);
