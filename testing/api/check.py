@@ -171,7 +171,7 @@ def check_conversations(session, other):
         call("pin", session, target=root)
         call("save", session, target=root, remind_at="2025-01-06T09:00:00Z")
         call("mark_unread", session, target=reply)
-        call("arrange", session, **where, section=call("section", session, name="Obras")["index"])
+        call("arrange", session, **where, section=call("section", session, name=f"Obras {root}")["index"])
         for read in "unread", "activity", "threads", "saved", "sidebar", "people_changes", "people_updates":
             call(read, session)
         # A servidor that stalls cuts its page short.

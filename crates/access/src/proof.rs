@@ -1,13 +1,13 @@
 //! Whether the author of a request must be proven, and the proof.
 
 use papo_chat::{ChatState, accounts, channels, credentials, programs};
-use papo_protocol::SessionClaims;
 use papo_protocol::clock::WallTime;
 use papo_protocol::log::{Index, Name, NameKind};
 use papo_protocol::operation::Requester;
 use papo_protocol::query::{Audience, Query};
 use papo_protocol::wire::reply::Reason;
 use papo_protocol::wire::request::{Body, Sender};
+use papo_protocol::{Refusal, SessionClaims};
 
 use crate::Received;
 
@@ -78,7 +78,11 @@ impl Received {
         }
         self.limit_by_admission(chat)?;
         let author = self.authenticated_user.unwrap_or(0);
-        Ok(self.rule().map_or(Ok(()), |rule| rule.check_texts(chat, author))?)
+        match self.rule().map_or(Ok(()), |rule| rule.check_texts(chat, author)) {
+            // A retry finds the section that its first attempt has made.
+            Err(Refusal::SectionExists) if self.is_retry(chat, self.authenticated_user) => Ok(()),
+            checked => Ok(checked?),
+        }
     }
 
     /// Whether the session of the request belongs to a deleted account.

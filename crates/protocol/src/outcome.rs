@@ -407,6 +407,9 @@ refusals! {
     /// The update of a modal has no title. Only a servidor says so, never the log.
     TitleRequired = 119, "title_required", "Um formulário precisa de `title`, também ao ser atualizado.",
         "A modal needs a `title`, also when it is updated.";
+    /// Another section of the author has that name. Only a servidor says so, never the log.
+    SectionExists = 170, "section_exists", "Você já tem uma seção com este nome.",
+        "You have a section with this name already.";
 }
 
 /// An outcome as a number. It is part of the state's digest.

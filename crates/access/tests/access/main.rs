@@ -16,6 +16,7 @@ mod places;
 mod read_tokens;
 mod refused_sign_on;
 mod second_factor;
+mod sections;
 mod servidor;
 mod setup;
 mod steps;

@@ -13,6 +13,8 @@ const EMPTY_LIMIT: Duration = Duration::from_secs(60);
 const UNREACHABLE_LIMIT: Duration = Duration::from_secs(600);
 /// Somebody who is still there this long after a goodbye has another device in the call.
 const LEAVING_TIME: Duration = Duration::from_secs(10);
+/// How long one of two people waits for the other, who has not said goodbye. A page tries to return for as long.
+const ALONE_LIMIT: Duration = Duration::from_secs(300);
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Attendance {
@@ -27,6 +29,10 @@ pub(super) struct Attendance {
     /// When people have hung up or declined, unless they were admitted since.
     gone_at: BTreeMap<Index, Instant>,
     empty_since: Option<Instant>,
+    /// The people in the room at the last poll, also those whose media were still connecting.
+    listed: BTreeSet<Index>,
+    /// Since when fewer than two people have been in the room.
+    alone_since: Option<Instant>,
 }
 
 impl Attendance {
@@ -34,6 +40,7 @@ impl Attendance {
         self.seen_at.insert(user, now);
         self.gone_at.remove(&user);
         self.empty_since = None;
+        self.alone_since = None;
     }
 
     pub(super) fn leave(&mut self, user: Index, is_starter: bool, now: Instant) {
@@ -55,6 +62,8 @@ impl Attendance {
     /// Notes the users in the room, each with whether they have media. Returns how long the call has been empty, if it is over.
     pub(super) fn note_listing(&mut self, users: &[(Index, bool)], now: Instant) -> Option<Duration> {
         self.present = users.iter().filter(|(_, is_active)| *is_active).map(|(user, _)| *user).collect();
+        self.listed = users.iter().map(|(user, _)| *user).collect();
+        self.alone_since = (self.listed.len() < 2).then(|| self.alone_since.unwrap_or(now));
         self.seen_at.extend(users.iter().map(|(user, _)| (*user, now)));
         self.gone_at.retain(|user, at| !self.present.contains(user) || now < *at + LEAVING_TIME);
         if !users.is_empty() {
@@ -69,6 +78,8 @@ impl Attendance {
     /// The same while LiveKit does not answer. Then only goodbyes say who has left.
     pub(super) fn note_outage(&mut self, since: Instant, now: Instant) -> Option<Duration> {
         self.empty_since = None;
+        self.alone_since = None;
+        self.listed.clear();
         self.present.retain(|user| !self.gone_at.contains_key(user));
         // The wait for their return begins only when LiveKit is back.
         self.seen_at.values_mut().for_each(|at| *at = now);
@@ -76,6 +87,14 @@ impl Attendance {
             return Some(Duration::ZERO);
         }
         Some(now.duration_since(since)).filter(|outage| *outage >= UNREACHABLE_LIMIT)
+    }
+
+    /// Returns how long ago one of two people has gone for good. Somebody with another device in the room has not gone.
+    pub(super) fn parted_for(&self, pair: [Index; 2], now: Instant) -> Option<Duration> {
+        if pair.iter().any(|user| self.has_left(*user) && !self.listed.contains(user)) {
+            return Some(Duration::ZERO);
+        }
+        self.alone_since.map(|since| now.duration_since(since)).filter(|alone| *alone >= ALONE_LIMIT)
     }
 
     /// Whether everybody who was in the call lately has said goodbye.

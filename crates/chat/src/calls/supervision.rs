@@ -60,11 +60,16 @@ impl RunningCall {
         time < self.started.plus(RINGING) && !attendance.has_seen(user) && !attendance.has_left(user)
     }
 
-    /// Whether the other one of two people has declined, or has let it ring out. The caller's microphone must not stay on then.
-    fn is_missed(&self, attendance: &Attendance, time: WallTime) -> bool {
+    /// Returns how long a call between two people has been over, because one of them has gone, has declined, or has let it ring out.
+    /// The other's microphone must not stay on then.
+    fn over_for_pair(&self, attendance: &Attendance, now: Instant, time: WallTime) -> Option<Duration> {
+        let Timeline::Pair(one, other) = self.timeline else { return None };
         let stays_away =
             |user: &Index| !attendance.has_seen(*user) && !self.rings_for(*user, attendance, time);
-        matches!(self.timeline, Timeline::Pair(..)) && self.unanswered.iter().any(stays_away)
+        if self.unanswered.iter().any(stays_away) {
+            return Some(Duration::ZERO);
+        }
+        attendance.parted_for([one, other], now)
     }
 }
 
@@ -136,7 +141,7 @@ impl LiveCalls {
                 Some(since) => attendance.note_outage(since, now),
                 None => attendance.note_listing(staying.get(&message).map_or(&[], Vec::as_slice), now),
             };
-            let over_for = empty_for.or_else(|| call.is_missed(attendance, time).then_some(Duration::ZERO));
+            let over_for = empty_for.or_else(|| call.over_for_pair(attendance, now, time));
             if let Some(over_for) = over_for {
                 actions.push(CallAction::Log(end_of_call(chat, message, call, time, over_for).into()));
                 continue;

@@ -59,7 +59,9 @@ pub fn rights(chat: &ChatState, user: Index, conversation: ConversationId) -> Ri
         ("join_call", joins_calls),
     ]);
     let departed = allowed(&[("delete", channels::inherits_messages(chat, conversation))]);
-    Rights { own: on_message(writes, true), others: on_message(false, moderates), departed, here }
+    let is_last_member = channel.is_some_and(|channel| channels::is_last_member(chat, user, channel));
+    let (own, others) = (on_message(writes, true), on_message(false, moderates));
+    Rights { own, others, departed, here, is_last_member }
 }
 
 /// **The one rule for who may be in the call of a conversation**: a person who may reply there.

@@ -13,4 +13,7 @@ pub struct Rights {
     pub departed: Vec<String>,
     /// What they may do to the conversation.
     pub here: Vec<String>,
+    /// Whether they are the last active member of a private channel, who cannot leave it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_last_member: bool,
 }

@@ -1,5 +1,5 @@
 use papo_protocol::Refusal;
-use papo_protocol::log::ErasableData;
+use papo_protocol::log::{ErasableData, Index, Text};
 use papo_protocol::operation::SetSection;
 
 use crate::ChatState;
@@ -11,6 +11,16 @@ use crate::views::Change;
 const MAX_SECTIONS: usize = 50;
 
 impl Rule for SetSection {
+    fn check_texts(&self, chat: &ChatState, author: Index) -> Result<(), Refusal> {
+        let Some(name) = self.name.as_ref().and_then(Text::as_str).map(str::to_lowercase) else {
+            return Ok(());
+        };
+        let mut sections = chat.preferences.personal(author).sections.iter();
+        let is_taken =
+            sections.any(|(id, other)| self.section != Some(*id) && other.text.to_lowercase() == name);
+        if is_taken { Err(Refusal::SectionExists) } else { Ok(()) }
+    }
+
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let own = chat.preferences.personal.entry(context.author).or_default();
         let name = ErasableText::new(context.index, self.name.as_ref().unwrap_or(&"".into()));

@@ -213,6 +213,53 @@ fn an_answered_call_is_not_missed_after_a_failover() {
 }
 
 #[test]
+fn a_private_call_ends_when_either_hangs_up_and_the_next_one_rings() {
+    for (leaver, has_failover) in [("ana", false), ("bia", false), ("ana", true), ("bia", true)] {
+        let chat = &mut team_with_calls();
+        let call = chat.start_call("ana", json!({"dst": "bia"})).unwrap();
+        let [ana, bia] = ["ana", "bia"].map(|user| join(chat, user, call).unwrap());
+        poll_for(chat, 5, &[&ana, &bia]);
+        if has_failover {
+            fail_over(chat);
+        }
+        leave(chat, leaver, call);
+        let other = if leaver == "ana" { &bia } else { &ana };
+        poll(chat, &[other]);
+        assert_eq!(summary(chat, call), json!({"seconds": 5}));
+        assert_eq!(poll(chat, &[other]), [CallAction::Close { room: other.room.clone() }]);
+        chat.start_call("ana", json!({"dst": "bia"})).unwrap();
+        assert_eq!(calls(chat, "bia")[0]["ringing"], json!(["bia"]));
+    }
+}
+
+#[test]
+fn a_private_call_outlasts_a_second_device_and_five_minutes_without_a_connection() {
+    let chat = &mut team_with_calls();
+    let call = chat.start_call("ana", json!({"dst": "bia"})).unwrap();
+    let [ana, phone] = ["ana", "bia"].map(|user| join(chat, user, call).unwrap());
+    leave(chat, "bia", call);
+    leave(chat, "caio", call);
+    poll_for(chat, 15, &[&ana, &phone]);
+    poll_for(chat, 290, &[&ana]);
+    poll_for(chat, 5, &[&ana, &phone]);
+    poll_for(chat, 300, &[&ana]);
+    assert!(chat.state.calls.has_running_calls());
+    poll_for(chat, 1, &[&ana]);
+    assert_eq!(summary(chat, call), json!({"seconds": 311}));
+}
+
+#[test]
+fn a_call_in_a_channel_goes_on_for_its_last_participant() {
+    let chat = &mut team_with_calls();
+    let call = chat.start_call("ana", json!({"channel": "cofre"})).unwrap();
+    let [ana, bia] = ["ana", "bia"].map(|user| join(chat, user, call).unwrap());
+    poll_for(chat, 5, &[&ana, &bia]);
+    leave(chat, "ana", call);
+    poll_for(chat, 310, &[&bia]);
+    assert!(chat.state.calls.has_running_calls());
+}
+
+#[test]
 fn a_call_waits_a_minute_for_people_who_have_not_said_goodbye() {
     let chat = &mut team_with_calls();
     let call = chat.start_call("ana", json!({"channel": "cofre"})).unwrap();

@@ -127,6 +127,10 @@ fn the_last_active_member_cannot_leave_a_private_channel_but_can_delete_it() {
     let mut chat = administered(team());
     chat.must("ana", "leave", json!({"channel": "cofre"}));
     expel(&mut chat, "caio");
+    let is_told = |chat: &mut MemoryChat, channel| {
+        chat.ask("bia", "messages", json!({"channel": channel})).unwrap()["may"]["is_last_member"] == true
+    };
+    assert_eq!([is_told(&mut chat, "cofre"), is_told(&mut chat, "geral")], [true, false]);
     assert_eq!(chat.tries("bia", "leave", json!({"channel": "cofre"})), Err(Refusal::LastInChannel));
     chat.must("bia", "delete_channel", json!({"channel": "cofre"}));
 }
