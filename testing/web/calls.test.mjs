@@ -155,6 +155,40 @@ test('hanging up before the start is stored ends that call', async () => {
   assert.deepEqual(tools.rooms, []);
 });
 
+for (const [name, place, act, goodbyes] of [
+  ['hanging up', { with: 'bia' }, (own) => own.hangUp(), 1],
+  ['a reload', { with: 'bia' }, (own) => own.unload(), 0],
+  ['a reload while it rings', { with: 'bia', ringing: ['bia'] }, (own) => own.unload(), 1],
+  ['a reload in a channel', { channel: 'geral' }, (own) => own.unload(), 1],
+]) {
+  test(`${name} says goodbye ${goodbyes} times, and stops the microphone`, async () => {
+    const session = await open([{ call: 7, user: 'ana', ...place }]);
+    const tools = new Tools();
+    const own = new Participation(session.client, session.client.store.get(place.with ? '@bia' : '#geral'), tools);
+    own.begin('Started a call');
+    const microphone = tools.allow();
+    await session.wait(0);
+    act(own);
+    await session.wait(0);
+    assert.deepEqual([session.open('leave_call').length, microphone.isStopped], [goodbyes, true]);
+  });
+}
+
+test('a private call that fails waits for another attempt, until the user gives up', async () => {
+  const session = await open([{ call: 7, with: 'bia', user: 'bia' }]);
+  const tools = new Tools();
+  for (let attempt = 0; attempt < 2; attempt++) {
+    new Participation(session.client, session.client.store.get('@bia'), tools).begin('Started a call');
+    await session.wait(0);
+    tools.room.refuse({ reason: 'unsupported' });
+    await session.wait(0);
+    assert.deepEqual([session.client.calls.own.state, session.open('leave_call')], ['failed', []]);
+  }
+  session.client.calls.own.hangUp();
+  await session.wait(0);
+  assert.equal(session.open('leave_call').length, 1);
+});
+
 for (const [name, act] of Object.entries({
   'hanging up': ({ own }) => own.hangUp(),
   'muting': ({ own }) => own.capture.toggle('microphone'),

@@ -33,6 +33,13 @@ export async function inspect(page, name) {
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} is too wide`);
 }
 
+/** Fails if the notice in a dialog covers that dialog's header. @param {object} page */
+export async function assertTitleIsFree(page) {
+  const [notice, header] = await page.$eval('dialog:has(> .notice)', (dialog) =>
+    ['.notice', 'header'].map((selector) => dialog.querySelector(selector).getBoundingClientRect().toJSON()));
+  assert.ok(notice.bottom <= header.top || notice.top >= header.bottom, 'the notice covers the title');
+}
+
 /** Also looks at a wide screen as a phone would show it. @param {object} page @param {string} name */
 export async function inspectInBothSizes(page, name) {
   await page.setViewportSize(PHONE.viewport);

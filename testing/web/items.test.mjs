@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { colourOf, initialsOf } from '../../crates/web-app/page/logic/initials.js';
 import { groupCalls } from '../../crates/web-app/page/logic/items.js';
+import { rowsOf } from '../../crates/web-app/page/logic/rows.js';
 
 /** @param {number} index @param {string} id @param {{call?: string, reply_to?: number, day?: number}} [keys] */
 function line(index, id, { call = 'private', reply_to, day = 1 } = {}) {
@@ -16,6 +17,13 @@ test('calls are grouped by conversation or thread, and a reminder stays by itsel
   const lines = [line(2, '@ana', { call: 'reminder' }), line(9, '@ana', { day: 2 }), line(8, '@ana', { reply_to: 1 }), line(7, '@bia'), line(6, '@ana')];
   assert.deepEqual(grouped(lines, false), [[2], [6, 9], [8], [7]]);
   assert.deepEqual(grouped(lines, true), [[2], [9], [8], [7], [6]]);
+});
+
+test('a later line of an item has its own time', () => {
+  const entries = [[9, 0], [9, 2], [15, 30], [23, 59], [24, 1]].map(([hour, minute], index) =>
+    ({ index, from: 'ana', timestamp: new Date(2025, 2, 1, hour, minute).toISOString(), listing: { item: '@ana' } }));
+  const rows = rowsOf(entries, { isApart: true, conversationOf: () => ({ threads: new Map() }) });
+  assert.deepEqual(rows.filter(({ type }) => type === 'message').map(({ first }) => first), [true, false, true, true, true]);
 });
 
 test('initials are whole letters of any script', () => {

@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { optionsIn, readPollCommand } from '../../crates/web-app/page/logic/polls/command.js';
-import { changesQuestion, changesVotes, NUMBERS, pollOf, pollText, repeatedIn, votersOf, withEarlierNumbers, withoutVotes } from '../../crates/web-app/page/logic/polls/poll.js';
+import {
+  changedVotes, changesQuestion, changesVotes, NUMBERS, pollOf, pollText, repeatedIn, votersOf, withEarlierNumbers, withoutLostVotes,
+  withoutVotes,
+} from '../../crates/web-app/page/logic/polls/poll.js';
 import { withReaction } from '../../crates/web-app/page/logic/reactions.js';
 import { randomTexts } from './random-texts.mjs';
 
@@ -25,10 +28,11 @@ test('a list is no poll without the mark, with a number twice, or with a line af
 });
 
 test('variants of a number are one vote, and only a change of a voted option or question is warned of', () => {
-  const given = [[NUMBERS[0], 'ana'], ['1\u20e3', 'ana'], ['1\u20e3', 'bia'], [NUMBERS[2], 'bia']];
+  const given = [[NUMBERS[0], 'ana'], ['1\u20e3', 'ana'], ['1\u20e3', 'bia'], [NUMBERS[2], 'bia'], ['👍', 'bia']];
   const entry = given.reduce((before, [emoji, user]) => withReaction(before, emoji, user, true), { text });
   assert.deepEqual(votersOf(entry, NUMBERS[0]), ['ana', 'bia']);
-  assert.deepEqual(withoutVotes(entry, pollOf(entry)).reaction_groups.map(({ emoji }) => emoji), [NUMBERS[2]]);
+  assert.deepEqual(withoutVotes(entry).reaction_groups.map(({ emoji }) => emoji), ['👍']);
+  assert.deepEqual(withoutLostVotes(entry).reaction_groups.map(({ emoji }) => emoji), [NUMBERS[0], '👍']);
   const edits = [pollText('Lunch?', ['Sushi', 'Pizza']), 'never mind', pollText('Lunch today?', ['Pizza', 'Soup'])];
   assert.deepEqual(edits.map((edit) => changesVotes(entry, edit)), [true, true, false]);
   assert.deepEqual(edits.map((edit) => changesQuestion(entry, edit)), [false, true, true]);
@@ -52,6 +56,16 @@ test('options keep their votes when others are removed, moved or inserted', () =
     assert.deepEqual(pollOf(saved).options.filter(({ emoji }) => votersOf(entry, emoji).length).map(({ words }) => words), [['Sushi']]);
     assert.equal(changesVotes(entry, saved.text), false);
   }
+});
+
+test('an edit says what becomes of the votes, and a new option does not get those of a removed one', () => {
+  const entry = withReaction({ text: pollText('Lunch?', ['Pizza', 'Sushi', 'Soup']) }, NUMBERS[2], 'ana', true);
+  assert.deepEqual(changedVotes(entry, entry.text.replace('Soup', 'Stew')), [{ from: 'Soup', to: 'Stew' }]);
+  assert.deepEqual(changedVotes(entry, text), [{ from: 'Soup', to: undefined }]);
+  const shortened = { ...entry, text };
+  const added = pollText('Lunch?', ['Pizza', 'Sushi', 'Salad']);
+  assert.deepEqual(changedVotes(shortened, added), [{ from: undefined, to: 'Salad' }]);
+  assert.equal(withEarlierNumbers(shortened, added), added.replace(NUMBERS[2], NUMBERS[3]));
 });
 
 test('whatever the command reads comes back from its text', () => {

@@ -2,7 +2,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setImmediate as turn } from 'node:timers/promises';
+import { isVoiceMessage, summaryOf } from '../../crates/web-app/page/logic/files/display.js';
 import { Recording, RESERVE } from '../../crates/web-app/page/logic/files/recording.js';
+import english from '../../crates/web-app/page/texts/voice/en.js';
+import portuguese from '../../crates/web-app/page/texts/voice/pt-BR.js';
 
 /** Records in a browser that claims MP4 and WebM. `deliver` returns the bytes of one, or nothing if its encoder fails. */
 function record(deliver) {
@@ -54,4 +57,9 @@ test('a recording ends before it is too large, and keeps its sound', async () =>
   recording.mostBytes = 100_000 + RESERVE;
   const { blob, isCut } = await result;
   assert.deepEqual([blob.size, isCut, track.isLive], [100_000, true, false]);
+});
+
+test('a voice message is known by its name in both languages, and other sounds are files', () => {
+  for (const { name } of [english, portuguese]) assert.equal(summaryOf('', [{ name: `${name} 2030-01-07 09.05.weba` }]), `🎤 ${name}`);
+  for (const name of ['Meeting 2030-01-07 09.05.m4a', 'Voice message 2030-01-07 09.05.exe']) assert.ok(!isVoiceMessage({ name }), name);
 });

@@ -1,11 +1,18 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { momentsAt, presetsAt } from '../../crates/web-app/page/logic/scheduled/times.js';
+import { momentsAt, needsDate, presetsAt } from '../../crates/web-app/page/logic/scheduled/times.js';
 import { Session } from './session.mjs';
 import { Shelf } from './stand-ins.mjs';
 
 const at = '2030-01-07T12:00:00.000Z';
 const schedule = ({ client }) => client.say('#geral', 'bom dia', undefined, [], false, { at });
+
+test('on a Monday, only Monday morning needs its date', () => {
+  for (const hour of [0, 12, 23]) {
+    const now = new Date(2030, 0, 7, hour);
+    assert.deepEqual(presetsAt(now).filter(({ at }) => needsDate(at, now)).map(({ name }) => name), ['monday']);
+  }
+});
 
 test('a time that the clocks skip has no moment, and one that they repeat has two', () => {
   const moments = (zone, local) => {

@@ -30,13 +30,23 @@ test('a call rings on every device, until one of them accepts or declines', asyn
   const iris = await arrive(context, 'iris');
 
   await ring(iris, desk, laptop);
-  await laptop.click(ACCEPT);
+  await laptop.keyboard.press('Control+/');
+  await laptop.click(`dialog ${ACCEPT}`);
+  await laptop.keyboard.press('Escape');
   await connected(laptop);
   await stopRinging(desk, laptop);
   await allHear([iris, laptop]);
   assert.deepEqual(await capturing(desk), []);
+
+  // A reload is no goodbye, but hanging up ends the call for both.
+  await laptop.reload();
+  await go(laptop, '#/p/iris');
+  await laptop.waitForSelector('.call-card[data-state=running]');
+  await joinCall(laptop);
+  await allHear([iris, laptop]);
   await hangUp(laptop);
-  await hangUp(iris);
+  await iris.waitForSelector('papo-call', { state: 'hidden', timeout: 20_000 });
+  await released(iris);
   await iris.waitForSelector('.call-card[data-state=ended]');
 
   await ring(iris, desk, laptop);

@@ -74,6 +74,9 @@ test('the start page lists what calls the user, and marks only what is answered 
 
   await alba.click('[name=mark-all]');
   await alba.waitForSelector('.intro:has-text("caught up")');
+  await hasUnread(alba, []);
+  const { conversations } = await ask(alba, 'unread');
+  assert.ok(conversations.find(({ channel }) => channel === 'compras').unread > 0, 'the small talk was marked too');
   await alba.click('[name=show-all]');
   await shows(alba, calls);
   await alba.click('.origin:has-text("Mention")');
@@ -203,4 +206,19 @@ test('a saved message is listed, and its reminder is changed, removed and comes 
   await go(page, '#/salvas');
   await page.tap('[name=unsave]');
   await page.waitForSelector('.intro:has-text("Nada salvo")');
+});
+
+test('marking all reaches the calls beyond the first page, and no other message', async (context) => {
+  const [page, mate] = [await arrive(context, 'Efigênia', LAPTOP), await arrive(context, 'Fabrício')];
+  await meet('muitas', mate, page);
+  await page.goto('about:blank');
+  await ask(mate, 'publish', { channel: 'muitas', message: '@Efigênia the oldest' });
+  await publisher(mate, 'muitas')('For nobody');
+  await request(mate, Array.from({ length: 45 }, (_, n) => ({ service: 'message', dst: 'Efigênia', message: `Line ${n}` })));
+  await page.goto(address);
+  await page.waitForSelector(item('Line 44'));
+  await page.keyboard.press('Shift+Escape');
+  await page.waitForSelector('.intro:has-text("caught up")');
+  await hasUnread(page, []);
+  assert.equal((await ask(page, 'unread')).conversations.find(({ channel }) => channel === 'muitas').unread, 1);
 });

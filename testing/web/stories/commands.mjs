@@ -4,8 +4,9 @@ import { test } from 'node:test';
 import { inviteAdmin } from '../chat.mjs';
 import { inspect, inspectInBothSizes } from '../inspect.mjs';
 import { Account } from '../live/account.mjs';
+import { network } from '../network.mjs';
 import { eventually, go, PHONE, say, texts } from '../people.mjs';
-import { act, arrive, ask, conclude, gone, meet, message, PANEL, reply } from '../stage.mjs';
+import { act, address, arrive, ask, conclude, gone, meet, message, PANEL, reply } from '../stage.mjs';
 
 const FIELD = 'papo-composer textarea';
 const isUsedUp = (page) => eventually(async () => assert.equal(await page.inputValue(FIELD), ''));
@@ -120,4 +121,21 @@ test('the habits of Slack lead to what Papo has, and none is published', async (
   await say(desk, '/kick @Hábito Velho');
   await conclude(desk);
   await gone(phone, FIELD);
+});
+
+test('without a network, a reminder waits like a scheduled message, and other commands are refused', async (context) => {
+  const net = await network(address);
+  context.after(net.close);
+  const page = await arrive(context, 'Lembrada', { locale: 'en' }, net.address);
+  await meet('tunnel habits', page);
+  net.cut();
+  await page.waitForSelector('.connection:not(:empty)');
+  await refuse(page, '/deploy now', 'could not reach the chat');
+  await say(page, '/remind me to water the ferns in 2 hours');
+  await isUsedUp(page);
+  await page.waitForSelector('papo-unsent:has-text("1 action is waiting")');
+  net.restore();
+  await gone(page, '[name=show-waiting]');
+  await say(page, '/remind list');
+  await page.waitForSelector('dialog :text("water the ferns")');
 });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { inspect } from '../inspect.mjs';
+import { assertTitleIsFree, inspect } from '../inspect.mjs';
 import { eventually, go, join, LANGUAGES, PHONE, request, say, texts, WIDE } from '../people.mjs';
 import { act, address, arrive, arriveAsAdmin, gone, LONG, meet, message, openDetails } from '../stage.mjs';
 
@@ -65,8 +65,8 @@ for (const [locale, size, n] of [['pt-BR', WIDE, 1], ['en', PHONE, 2]]) {
     await heir.click(`dialog.small button:text("${t.cancel}")`);
     await gone(heir, 'dialog.small');
     await heir.click('[name=leave]');
-    await heir.click('dialog.small .danger');
     await heir.waitForSelector(`.notice:has-text("${t.errorText({ reason: 'last_in_channel' })}")`);
+    await assertTitleIsFree(heir);
     await inspect(heir, `last-member-${locale}`);
 
     await request(admin, [{ service: 'remove', user: `Herdeira${n}` }]);

@@ -44,12 +44,24 @@ test('a poll is posted by a command or a form, and counts reactions as votes', a
   await act(asker, LUNCH, 'edit');
   await asker.fill('.editor textarea', (await asker.inputValue('.editor textarea')).replace('Pizza', 'Salad'));
   await asker.keyboard.press('Enter');
-  await asker.waitForSelector('dialog:has-text("options that have votes")');
+  await asker.waitForSelector('dialog:has-text("options that have votes"):has-text("will count for")');
   await conclude(asker);
   await voter.waitForSelector(`${option(1)}:has-text("Salad")`);
 
   await asker.click(`${option(1)} .vote`);
   await shows(voter, `${LUNCH} .poll-count`, ['0', '1', '0']);
+  await act(asker, LUNCH, 'edit');
+  await asker.fill('.editor textarea', `${await asker.inputValue('.editor textarea')}\n4️⃣ Tacos`);
+  await asker.keyboard.press('Enter');
+  await voter.tap(option(4));
+  await shows(asker, `${LUNCH} .poll-count`, ['0', '1', '0', '1']);
+  await act(asker, LUNCH, 'edit');
+  await asker.fill('.editor textarea', (await asker.inputValue('.editor textarea')).replace(/\n.*Tacos/, ''));
+  await asker.keyboard.press('Enter');
+  await asker.waitForSelector('dialog:has-text("will no longer count")');
+  await conclude(asker);
+  await shows(voter, `${LUNCH} .poll-count`, ['0', '1', '0']);
+  assert.equal(await voter.locator('article .reaction').count(), 0);
   await act(asker, LUNCH, 'edit');
   await asker.fill('.editor textarea', (await asker.inputValue('.editor textarea')).replace(/\n.*Salad.*/, ''));
   await asker.keyboard.press('Enter');

@@ -54,6 +54,7 @@ for (const [n, options] of SCREENS.entries()) {
     await inspect(page, `recovery-notice-${locale}`);
     await page.click('papo-account-notices [name=review]');
     await page.click('[data-kind=hook] [name=revoke]');
+    await page.waitForSelector(`dialog h2:text-is("${t.recovery.questions.hook}")`);
     await page.click('dialog:last-of-type .danger');
     await gone(page, '[data-kind=hook]');
     await page.keyboard.press('Escape');

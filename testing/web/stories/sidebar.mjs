@@ -45,6 +45,12 @@ test('favourites, sections and closed conversations are the same on all devices,
   await phone.tap(item('Salvar'));
   await laptop.waitForSelector(`${section('<b>Obra')} a[title=ala-b]`);
   await chooseAtTeam(laptop, 'new-section');
+  for (const taken of ['<b>obra', 'Channels']) {
+    await laptop.fill('[name=section]', taken);
+    await laptop.keyboard.press('Enter');
+    await laptop.waitForSelector('dialog .error:has-text("a section with that name")');
+  }
+  await laptop.fill('[name=section]', '');
   await laptop.keyboard.type('Later\n');
   await gone(laptop, 'dialog');
   await laptop.dragAndDrop(`${row('ala-a')} a`, section('Later'));

@@ -36,7 +36,7 @@ async function listen(page, selector) {
   return player;
 }
 
-test('a voice message is heard, stays on the device and in its place until it is sent, and is then a file', async (context) => {
+test('a voice message is heard, stays on the device and in its place until it is sent, and can then be downloaded', async (context) => {
   const net = await network(address);
   context.after(net.close);
   const speaker = await arrive(context, 'Vox Populi', { locale: 'en', permissions: ['microphone'] }, net.address);
@@ -76,6 +76,7 @@ test('a voice message is heard, stays on the device and in its place until it is
   net.restore();
   assert.deepEqual(await download(phone, `${SENT} a`), recorded);
   await listen(phone, SENT);
+  assert.equal(await phone.textContent(`${SENT} a`), 'Mensagem de voz');
   await inspect(phone, 'voice-sent');
   await keeps(speaker, 0);
   await eventually(async () => assert.match((await ask(phone, 'search', { query: 'has:audio in:estúdio' })).messages[0].files[0].type, /^audio\//));

@@ -59,7 +59,7 @@ class AccessReview {
     redraw(this.element,
       h('p', null, total + hidden ? texts.hint : texts.nothing),
       this.#drawGroup(texts.suspended, this.#remedies ? texts.suspendedHint : texts.ownHint, suspended),
-      this.#remedies && addresses.length > 1 && button(all, () => this.#reinstate(all, addresses), '', { name: 'reinstate-all' }),
+      this.#remedies && addresses.length > 1 && button(all, () => this.#reinstate(`${all}?`, addresses), '', { name: 'reinstate-all' }),
       this.#drawGroup(texts.working, texts.workingHint, items.filter((item) => !item.suspended)),
       items.length < total && button(texts.more, showMore, '', { name: 'more' }),
       hidden > 0 && warning(texts.hidden(hidden)));
@@ -94,11 +94,13 @@ class AccessReview {
   /** The safe steps come first. @param {Item} item @param {string} title @returns {(HTMLElement | false)[]} */
   #drawActions(item, title) {
     const { kind, user, channel, id, email, suspended } = item;
+    const subject = [title, email && isolate(email)].filter(Boolean).join(': ');
     const [client, remedies] = [this.#client, this.#remedies];
     /** @param {'revoke' | 'remove' | 'erase' | 'replace' | 'recover' | 'reinstate' | 'manage'} name @param {() => unknown} press */
     const offer = (name, press) => button(texts[name], press, name === 'reinstate' ? 'danger quiet' : '', { name, 'aria-label': `${texts[name]}: ${title}` });
     /** @param {'revoke' | 'remove' | 'erase'} name @param {string} service @param {object} keys */
-    const offerToEnd = (name, service, keys) => offer(name, () => this.#send({ title: `${texts[name]}?`, text: title, action: texts[name] }, service, [keys]));
+    const offerToEnd = (name, service, keys) =>
+      offer(name, () => this.#send({ title: texts.questions[kind], text: subject, action: texts[name] }, service, [keys]));
     if (kind === 'hook') return [offerToEnd('revoke', 'revoke_token', { id })];
     if (kind === 'link') return [offerToEnd('revoke', 'revoke_invitation', { id })];
     if (kind === 'member') return [offerToEnd('remove', 'remove', { channel, user })];
@@ -111,15 +113,15 @@ class AccessReview {
     return [
       mayBeStolen && offerRemedy('recover'),
       ...(isAddress ? [offerRemedy('replace'), offerToEnd('erase', 'email', { user })] : [offer('manage', manage)]),
-      suspended && offer('reinstate', () => this.#reinstate(texts.reinstate, [item], [title, email && isolate(email)].filter(Boolean).join(': '))),
+      suspended && offer('reinstate', () => this.#reinstate(kind === 'login' ? texts.reinstateLogin : texts.reinstateAddress, [item], subject)),
     ];
   }
 
-  /** @param {string} action @param {Item[]} items @param {string} [subject] @returns {Promise<void>} */
-  #reinstate(action, items, subject) {
+  /** @param {string} title @param {Item[]} items @param {string} [subject] @returns {Promise<void>} */
+  #reinstate(title, items, subject) {
     const requests = items.map(({ user, kind }) => ({ user, login: kind === 'login' }));
     const text = subject ? `${subject}. ${texts.reinstateText}` : texts.reinstateText;
-    return this.#send({ title: `${action}?`, text, action: texts.reinstate }, 'reinstate', requests);
+    return this.#send({ title, text, action: texts.reinstate }, 'reinstate', requests);
   }
 
   /** @param {Parameters<typeof confirm>[0]} question @param {string} service @param {object[]} requests @returns {Promise<void>} */

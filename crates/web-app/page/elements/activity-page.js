@@ -108,10 +108,16 @@ export class ActivityPage extends ListPage {
     this.update();
   }
 
-  /** @returns {Promise<void>} */
-  async #markAllRead() {
-    await this.client.markers.markAll();
-    if (this.#list.unreadOnly && this.isConnected) this.#filter(true);
+  #markAllRead() {
+    this.#setReplying(undefined);
+    this.client.attempt(this.#list.markAllRead());
+  }
+
+  /** @param {KeyboardEvent} event @param {string | undefined} item the key of the item with the focus @returns {boolean} */
+  pressKey(event, item) {
+    if (event.key !== 'Escape' || !event.shiftKey || event.altKey || event.ctrlKey || event.metaKey) return super.pressKey(event, item);
+    if (!event.repeat) this.#markAllRead();
+    return true;
   }
 
   /** @param {number | undefined} index */

@@ -1,6 +1,6 @@
 import { button, h, icon, iconButton } from '../dom.js';
 import { addressOfFile, losses } from '../files.js';
-import { boxOf, extensionOf, inlineId, isPicture, isViewable, playerFor } from '../logic/files/display.js';
+import { boxOf, extensionOf, inlineId, isPicture, isViewable, isVoiceMessage, playerFor } from '../logic/files/display.js';
 import { mayBeText } from '../logic/files/text.js';
 import { t } from '../settings.js';
 import { downloadLink, findObstacle } from './download.js';
@@ -155,6 +155,14 @@ function drawCard(file) {
     icon('download'));
 }
 
+/** Its name and its format are the page's own, and say nothing to a listener. @param {FileInfo} file @returns {HTMLElement} */
+function drawVoiceCard(file) {
+  return h('a', { class: 'file', ...downloadLink(file), title: t.files.downloadNamed(file.name) },
+    h('span', { class: 'kind' }, icon('microphone')),
+    h('span', { class: 'lines' }, h('span', { class: 'name' }, t.voice.name)),
+    icon('download'));
+}
+
 /** A thumbnail that is left helps to find the picture elsewhere. @param {FileInfo} file @returns {HTMLElement} */
 function drawLost({ name, thumbnail }) {
   return h('div', { class: 'file-box' }, h('div', { class: 'file lost', title: name },
@@ -165,9 +173,10 @@ function drawLost({ name, thumbnail }) {
 
 /** @param {FileInfo} file @param {'audio' | 'video'} kind @returns {HTMLElement} */
 function drawPlayer(file, kind) {
+  const isVoice = kind === 'audio' && isVoiceMessage(file);
   const hint = h('p', { class: 'hint' });
   const player = h(kind, {
-    controls: true, preload: 'none', playsInline: true, 'aria-label': file.name,
+    controls: true, preload: 'none', playsInline: true, 'aria-label': isVoice ? t.voice.name : file.name,
     onerror: async () => {
       hint.textContent = t.loading;
       element.classList.add('failed');
@@ -181,6 +190,6 @@ function drawPlayer(file, kind) {
   });
   if (kind === 'audio') watchSound(player, file.size);
   player.src = addressOfFile(file.id);
-  const element = h('div', { class: `player ${kind}` }, h('div', { class: 'stage' }, player, hint), drawCard(file));
+  const element = h('div', { class: `player ${kind}` }, h('div', { class: 'stage' }, player, hint), isVoice ? drawVoiceCard(file) : drawCard(file));
   return element;
 }

@@ -14,10 +14,3 @@ export function whyClosed({ people }, conversation) {
   if (isWithDeleted(conversation)) return t.team.ended.account('');
   return people.get(name)?.removed ? t.team.ended.expelled(labelOf(conversation)) : '';
 }
-
-/**
- * Says what it would mean to leave a channel or a group.
- * @param {import('../logic/client.js').Client} client @param {import('../logic/store.js').Conversation} channel @returns {string}
- */
-export const leavingText = ({ guest }, { group, isPrivate }) =>
-  (group ? t.about.leaveGroupText : guest ? t.accounts.guest.leave : isPrivate ? t.about.leavePrivate : t.about.leavePublic);

@@ -1,4 +1,5 @@
 import { h, icon } from '../dom.js';
+import { briefOf } from '../logic/health-brief.js';
 import { CLUSTER } from '../route.js';
 import { t } from '../settings.js';
 import { problemText } from './admin/health.js';
@@ -15,8 +16,7 @@ export class HealthMark extends View {
     // The picture of the cluster has the same sentence.
     if (!admin || !problems.length || document.querySelector('papo-cluster')) return [];
     const text = problemText(problems[0]);
-    // The next step follows a colon, and is too long for one line.
-    const [brief] = text.split(': ');
+    const brief = briefOf(text);
     const isDown = state === 'silent' || !report?.coordinator;
     return [h('a', { href: CLUSTER, title: text, class: isDown ? 'is-down' : null }, icon('alert'), h('span', { class: 'name' }, brief), h('strong', null, t.frame.showHealth(problems.length)))];
   }

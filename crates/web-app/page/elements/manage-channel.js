@@ -10,11 +10,11 @@ import { personInput } from '../parts/inputs.js';
 import { row, rowList } from '../parts/row.js';
 import { t } from '../settings.js';
 import { openAnnouncements } from './announcements.js';
-import { leavingText } from './closed.js';
 import { complaint } from './complaint.js';
 import { hasLevel, levelChoice } from './conversation-level.js';
 import { handleSection } from './handles/setting.js';
 import { hooksSection } from './hooks.js';
+import { leaveAfterQuestion } from './leaving.js';
 import { openManagement } from './manage-person.js';
 import { retentionSection } from './retention.js';
 import { replacerOf } from './returned.js';
@@ -143,9 +143,7 @@ function accountActions(client, conversation) {
 async function leave(client, channel) {
   const { leave, leaveTitle, leaveGroup } = t.about;
   const question = channel.group ? { title: `${leaveGroup}?`, action: leaveGroup } : { title: leaveTitle, action: leave };
-  if (!(await confirm({ ...question, text: leavingText(client, channel) }))) return;
-  await client.endings.end('leave', channel);
-  if (client.store.shown === channel.id) leaveConversation();
+  await leaveAfterQuestion(client, channel, question);
 }
 
 /** @param {Client} client @param {Conversation} channel @param {string} [title] @returns {Promise<void>} */

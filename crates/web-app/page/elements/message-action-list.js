@@ -3,6 +3,8 @@ import { h, isTouch } from '../dom.js';
 import { hasContent } from '../logic/entry.js';
 import { summaryOf } from '../logic/files/display.js';
 import { gistOf } from '../logic/forwards.js';
+import { withoutLostVotes } from '../logic/polls/poll.js';
+import { groupsOf } from '../logic/reactions.js';
 import { keyOf } from '../logic/rows.js';
 import { goTo } from '../navigation.js';
 import { confirm, openDialog } from '../parts/dialog.js';
@@ -56,7 +58,7 @@ export function allows(timeline, action, entry) {
     case 'copy':
       return !!entry.text;
     case 'who':
-      return Object.keys(entry.reactions ?? {}).length > 0;
+      return groupsOf(withoutLostVotes(entry)).length > 0;
     case 'quote':
       return hasContent(entry) && !!entry.link && !!timeline.nextElementSibling?.querySelector('textarea');
     case 'detach':

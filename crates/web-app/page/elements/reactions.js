@@ -1,4 +1,5 @@
 import { button, h, icon } from '../dom.js';
+import { withoutLostVotes } from '../logic/polls/poll.js';
 import { giversOf, groupsOf } from '../logic/reactions.js';
 import { openDialog } from '../parts/dialog.js';
 import { onHold } from '../parts/hold.js';
@@ -31,7 +32,7 @@ export function drawReactions(entry, client) {
 
 /** Lists who gave each reaction. @param {Client} client @param {Entry} entry @param {string} [wanted] the emoji that is scrolled into sight */
 export function showWhoReacted(client, entry, wanted) {
-  const groups = groupsOf(entry);
+  const groups = groupsOf(withoutLostVotes(entry));
   const rows = groups.map((group) => h('div', null,
     h('dt', { class: 'reaction' }, drawFace(group, client), String(group.count)),
     h('dd', null, giversOf(entry, group).map((name) => client.people.inSentence(name)).join(', '))));

@@ -6,6 +6,7 @@ import { editable } from '../logic/forwards.js';
 import { isolate } from '../logic/names.js';
 import { isMessage } from '../logic/pending.js';
 import { labelOf, titleOf } from '../logic/store.js';
+import { mayRetry } from '../logic/unsent.js';
 import { confirm } from '../parts/dialog.js';
 import { t } from '../settings.js';
 import { complaint } from './complaint.js';
@@ -72,11 +73,12 @@ export const drawVersion = (text) => h('blockquote', { class: 'excerpt kept-text
 
 /**
  * Says below a message why its write has failed. `MessageActions` handles the buttons.
- * @param {Write} write @param {import('../logic/outbox.js').Failure} failure @returns {import('../dom.js').Child[]}
+ * @param {Write} write @param {import('../logic/outbox.js').Failure} failure @param {Client} client
+ * @returns {import('../dom.js').Child[]}
  */
-export function drawFailure(write, failure) {
+export function drawFailure(write, failure, client) {
   const choice = (/** @type {string} */ action, /** @type {string} */ label) => button(label, null, 'link', { 'data-action': action });
-  let again = choice('retry', t.retry);
+  let again = mayRetry(client, write) && choice('retry', t.retry);
   if (isMisplaced(write)) again = choice('send_anyway', texts.sendAnyway);
   if (isOvertaken(write)) again = choice('overwrite', texts.useMine);
   const why = `${isMessage(write) ? t.timeline.failed : t.timeline.editFailed} ${explain(t, write, failure)} `;

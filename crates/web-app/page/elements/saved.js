@@ -5,9 +5,9 @@ import { field, form, localValue } from '../parts/forms.js';
 import { menuItem } from '../parts/menu.js';
 import { row } from '../parts/row.js';
 import { t } from '../settings.js';
-import { timeFormat } from '../time.js';
 import { timeText } from './away-note.js';
 import { complaint } from './complaint.js';
+import { presetText } from './scheduled/time-choice.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 /** @typedef {import('../logic/entry.js').Entry} Entry */
@@ -16,7 +16,6 @@ const MINUTE = 60_000;
 /** The hour of a reminder on another day. */
 const MORNING = 9;
 const texts = t.activity.saved;
-const weekday = timeFormat({ weekday: 'short', hour: 'numeric', minute: '2-digit' });
 
 /** The items of a message's menu. @param {Client} client @param {Entry} entry @returns {HTMLElement[]} */
 export function savingItems(client, entry) {
@@ -62,7 +61,7 @@ export function openReminder(client, entry) {
   const presets = h('div', { class: 'menu' });
   // The device may change its time zone while the dialog is open.
   const drawPresets = () => redraw(presets, PRESETS.map(([title, time], n) =>
-    row({ title, end: h('span', { class: 'hint' }, weekday.format(time())), press: () => client.attempt(set(time())) }, { autofocus: n === 0 })));
+    row({ title, end: h('span', { class: 'hint' }, presetText(time())), press: () => client.attempt(set(time())) }, { autofocus: n === 0 })));
   drawPresets();
   const dialog = openDialog({ title: texts.remind, kind: 'small' }, presets,
     form(() => set(new Date(input.value)), field(texts.chosen, input), h('div', { class: 'buttons' },

@@ -13,10 +13,9 @@ import { isRoom, labelOf } from '../logic/store.js';
 import { holdsToken } from '../logic/tokens.js';
 import { reactionIn } from '../logic/typed/emoji.js';
 import { within } from '../logic/waits.js';
-import { go, goAfter, leaveConversation } from '../navigation.js';
+import { go, goAfter } from '../navigation.js';
 import { choose, confirm } from '../parts/dialog.js';
 import { t } from '../settings.js';
-import { leavingText } from './closed.js';
 import { addressee, channelOf, PATIENCE, recipientIn } from './commands/arguments.js';
 import { ATTENTION_ACTIONS } from './commands/attention.js';
 import { PLACE_ACTIONS } from './commands/places.js';
@@ -25,6 +24,7 @@ import { remind } from './commands/remind.js';
 import { complaint } from './complaint.js';
 import { joinCall } from './calls/joining.js';
 import { confirmAsText, confirmCall, confirmToken } from './confirmations.js';
+import { leaveAfterQuestion } from './leaving.js';
 import { confirmPollEdit, createPoll } from './polls/writing.js';
 import { replacerOf } from './returned.js';
 import { openSearch } from './search-opening.js';
@@ -50,6 +50,8 @@ import { closeConversation } from './sidebar-menus.js';
 
 /** The commands that only lead to a text, which can be scheduled. */
 const WRITING = ['say', 'me', 'shrug', 'poll', 'buried'];
+/** The commands that a bot may take over, and that otherwise need no connection. */
+const OFFLINE = ['remind', 'people', 'saved', 'settings', 'who', 'help'];
 const SHRUG = '¯\\_(ツ)_/¯';
 
 /**
@@ -75,11 +77,11 @@ async function sendToBot(destination, { word, name, rest }, text) {
   const { commands, interactions, connection, people } = destination.client;
   connection.check();
   // The answer also shows that the connection is alive, so the command does not get stuck in it.
-  const all = await within(commands.fetch().catch(() => undefined), PATIENCE);
-  if (!all) throw complaint(t.bots.unreachable(word));
-  const command = all.find((one) => one.name === name);
+  const isReached = !!(await within(commands.fetch().catch(() => undefined), PATIENCE));
+  const command = commands.find(name);
   const own = commandIn(text);
   const isFree = !command || people.get(command.bot)?.removed;
+  if (!isReached && !(own && isFree && OFFLINE.includes(own.kind))) throw complaint(t.bots.unreachable(word));
   if (own && own.kind !== 'unknown' && isFree) return ACTIONS[own.kind](destination, own, text);
   // `/24` is the size of a network.
   if (!command) return /\p{L}/u.test(name) ? asText(destination, { kind: 'unknown', word, rest }, text) : say(destination, text);
@@ -200,11 +202,7 @@ const ACTIONS = {
     const channel = rest ? client.store.list().channels.find(named) : channelOf(destination);
     if (!channel) throw complaint(t.timeline.gone);
     client.requireConnection();
-    const text = leavingText(client, channel);
-    if (!(await confirm({ title: t.commands.leaveTitle(isolate(labelOf(channel))), text, action: t.commands.leave }))) return false;
-    await client.connection.ask('leave', { channel: channel.name });
-    if (client.store.shown === channel.id) leaveConversation();
-    return true;
+    return leaveAfterQuestion(client, channel, { title: t.commands.leaveTitle(isolate(labelOf(channel))), action: t.commands.leave });
   },
 
   async subject(destination, { rest }) {

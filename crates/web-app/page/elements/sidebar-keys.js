@@ -1,7 +1,7 @@
 /** The keys that move through the list of conversations. */
 import { neighbour } from '../logic/sections.js';
 import { go } from '../navigation.js';
-import { listOfAddress, UNREADS } from '../route.js';
+import { ACTIVITY, listOfAddress, UNREADS } from '../route.js';
 
 /** @type {Record<string, 1 | -1 | undefined>} */
 const STEPS = { ArrowUp: -1, ArrowDown: 1 };
@@ -14,8 +14,8 @@ const STEPS = { ArrowUp: -1, ArrowDown: 1 };
 export function pressShortcut(event, client, rows) {
   const { key, altKey, shiftKey } = event;
   const step = altKey && STEPS[key];
-  // The list of unread messages has its own way to mark all, which spares what has arrived since.
-  const marksAll = key === 'Escape' && shiftKey && !altKey && listOfAddress() !== UNREADS;
+  // Activity and the list of unread messages have their own ways to mark all, which spare what they do not list.
+  const marksAll = key === 'Escape' && shiftKey && !altKey && ![ACTIVITY, UNREADS].includes(listOfAddress() ?? '');
   if ((!step && !marksAll) || event.ctrlKey || event.metaKey || document.querySelector('dialog[open]')) return;
   event.preventDefault();
   event.stopPropagation();

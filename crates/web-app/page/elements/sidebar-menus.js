@@ -8,7 +8,7 @@ import { confirm, openDialog } from '../parts/dialog.js';
 import { field, form } from '../parts/forms.js';
 import { menuItem, openMenu } from '../parts/menu.js';
 import { t } from '../settings.js';
-import { complaint } from './complaint.js';
+import { complaint, explain } from './complaint.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 /** @typedef {import('../logic/store.js').Conversation} Conversation */
@@ -16,6 +16,8 @@ import { complaint } from './complaint.js';
 
 /** The most characters in a section's name. */
 const LONGEST = 64;
+/** The names of the sections that everybody has. @type {Record<string, string>} */
+export const TITLES = { favourites: t.arranging.favourites, people: t.sidebar.people, channels: t.sidebar.channels, muted: t.arranging.muted };
 
 /** @param {Client} client @param {HTMLElement} anchor @param {string} title @param {(Action | false)[]} actions @returns {void} */
 function offer(client, anchor, title, actions) {
@@ -28,8 +30,10 @@ function offer(client, anchor, title, actions) {
 function askForName(title, value, save) {
   const input = h('input', { name: 'section', value, dir: 'auto', maxLength: LONGEST, autocomplete: 'off', autofocus: true });
   const submit = async () => {
-    if (!input.value.trim()) throw complaint(t.arranging.needsName);
-    await save(input.value.trim());
+    const name = input.value.trim();
+    if (!name) throw complaint(t.arranging.needsName);
+    if (Object.values(TITLES).some((one) => one.toLowerCase() === name.toLowerCase())) throw complaint(t.arranging.nameTaken);
+    await save(name).catch(explain({ section_exists: t.arranging.nameTaken }));
     dialog.close();
   };
   const dialog = openDialog({ title, kind: 'small' },

@@ -6,7 +6,7 @@ import { CHANNELS } from '../route.js';
 import { t } from '../settings.js';
 import { setText } from './page.js';
 import { openChannels, openPeople } from './pickers.js';
-import { openSectionMenu } from './sidebar-menus.js';
+import { openSectionMenu, TITLES } from './sidebar-menus.js';
 import { drawRow, lookOf, looksSame } from './sidebar-row.js';
 
 /** @typedef {import('../logic/sections.js').Section} Section */
@@ -14,7 +14,6 @@ import { drawRow, lookOf, looksSame } from './sidebar-row.js';
 /** The type under which a dragged row carries its conversation's id. */
 const DRAGGED = 'application/x-papo-conversation';
 /** @type {Record<string, string>} */
-const TITLES = { favourites: t.arranging.favourites, people: t.sidebar.people, channels: t.sidebar.channels, muted: t.arranging.muted };
 
 /** A heading in the sidebar, and the conversations under it. */
 export class SidebarSection extends HTMLElement {

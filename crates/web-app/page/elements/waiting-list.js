@@ -4,8 +4,8 @@ import { explain } from '../logic/actions.js';
 import { isMisplaced, isOvertaken } from '../logic/expectations/expectation.js';
 import { summaryOf } from '../logic/files/display.js';
 import { gistOf } from '../logic/forwards.js';
-import { isMessage } from '../logic/pending.js';
 import { labelOf } from '../logic/store.js';
+import { hasFailed, listedWrites, mayRetry } from '../logic/unsent.js';
 import { openDialog } from '../parts/dialog.js';
 import { addressOfMessage, routeTo } from '../route.js';
 import { t } from '../settings.js';
@@ -34,7 +34,7 @@ class WaitingList extends View {
   }
 
   update() {
-    const { writes } = this.client.connection.outbox;
+    const writes = listedWrites(this.client);
     const hadFocus = this.contains(document.activeElement);
     const create = (/** @type {Write} */ write) => drawItem(this.client, write);
     reconcile(this.#list, writes, { key: ({ request }) => request.request_id, create, isSame: () => false });
@@ -60,26 +60,27 @@ function drawItem(client, write) {
   const href = link && (!failure || isOvertaken(write)) && client.connection.state === 'online' ? addressOfMessage(link) : routeTo(conversation.id, { thread });
   const excerpt = excerptOf(client, write);
   const id = `waiting-${request.request_id}`;
-  return h('li', { class: failure ? 'has-failed' : null },
-    icon(failure ? 'alert' : 'clock'),
+  const isFailed = hasFailed(client, write);
+  return h('li', { class: isFailed ? 'has-failed' : null },
+    icon(isFailed ? 'alert' : 'clock'),
     h('div', { id },
       h('p', { class: 'what' }, h('strong', null, kindOfWrite(write)), h('a', { class: 'name', href }, place)),
       excerpt && h('p', { class: 'text-of', dir: 'auto' }, excerpt),
       failure && h('p', { class: 'failure' }, !withdrawn && `${t.waiting.notSent} `, explain(t, write, failure)),
+      !failure && isFailed && h('p', { class: 'failure' }, t.files.stuck),
       !failure && withdrawn && h('p', { class: 'hint' }, t.waiting.withdrawing)),
     h('div', { class: 'waiting-choices' }, drawChoices(client, write, id)));
 }
 
 /** @param {Client} client @param {Write} write @param {string} description the id of the element that says what it is @returns {import('../dom.js').Child[]} */
 function drawChoices(client, write, description) {
-  const { failure, withdrawn, request: { request_id, message, target } } = write;
+  const { failure, withdrawn, request: { request_id, message } } = write;
   /** @param {string} name @param {string} label @param {() => unknown} press */
   const choice = (name, label, press) => button(label, press, '', { name, 'aria-describedby': description });
   if (!failure) return [!withdrawn && choice('withdraw', t.waiting.withdraw, () => client.actions.withdraw(write))];
-  const mayRetry = isMessage(write) || (!!target && failure.reason !== 'no_such_message');
   return [
     isMisplaced(write) && message !== undefined && choice('send-anyway', t.waiting.changed.sendAnyway, () => sendAnyway(client, write)),
-    mayRetry && !isMisplaced(write) && !isOvertaken(write) && choice('retry', t.retry, () => client.retry(request_id)),
+    mayRetry(client, write) && choice('retry', t.retry, () => client.retry(request_id)),
     !!message && choice('copy', t.content.copySource, () => copySource(client, { text: message })),
     choice('discard', t.timeline.discard, () => client.discard(request_id)),
   ];

@@ -3,6 +3,7 @@ import { groupCalls, itemOf, listingsOf } from './items.js';
 import { isUnread, listOnDevice } from './offline/lists.js';
 import { callsOf, isRoom } from './store.js';
 import { throttle } from './throttle.js';
+import { threadOf } from './waiting-marks.js';
 
 /** @typedef {import('./client.js').Client} Client */
 /** @typedef {import('./collection.js').Listing} Listing */
@@ -199,6 +200,8 @@ export class ActivityList extends PagedList {
   unreadOnly;
   /** All that were listed as unread. They keep their rows once they are read. @type {Map<number, Listing>} */
   #kept = new Map();
+  /** What `markAllRead` has marked, for as long as the chat lists it as unread. It keeps no row. @type {Set<number>} */
+  #cleared = new Set();
 
   /** @param {Client} client */
   constructor(client) {
@@ -220,7 +223,8 @@ export class ActivityList extends PagedList {
   /** @param {Listing[]} listed */
   arrange(listed) {
     if (!this.unreadOnly) return listed;
-    for (const listing of listed) this.#kept.set(listing.index, listing);
+    if (!this.newer) this.#cleared = new Set(listed.map(({ index }) => index).filter((index) => this.#cleared.has(index)));
+    for (const listing of listed) if (!this.#cleared.has(listing.index)) this.#kept.set(listing.index, listing);
     const unread = new Set(listed);
     return [...this.#kept.values()].map((listing) => ({ ...listing, unread: unread.has(listing) })).sort((a, b) => b.at - a.at);
   }
@@ -243,9 +247,44 @@ export class ActivityList extends PagedList {
     return this.unreadOnly ? page : super.fetchPage(keys);
   }
 
+  /** Marks the calls of all pages as read. The other messages of their channels stay unread. @returns {Promise<void>} */
+  async markAllRead() {
+    const { markers, store } = this.client;
+    const lines = await this.#unreadLines();
+    /** Where every unread message is a call, one request marks them all. @type {Map<string, Set<number | undefined>>} */
+    const places = new Map();
+    for (const { entry, listing } of lines) {
+      const thread = threadOf(entry);
+      this.#cleared.add(entry.index);
+      if (listing.call === 'reminder' || (!thread && isRoom(store.get(entry.id)))) markers.markOne(entry);
+      else places.set(entry.id, (places.get(entry.id) ?? new Set()).add(thread));
+    }
+    this.#kept.clear();
+    this.client.changed();
+    await Promise.all([...places].map(([id, threads]) => markers.markPlaces(store.get(id), [...threads])));
+  }
+
+  /** Without a connection, these are only the ones in the list. @returns {Promise<Line[]>} */
+  async #unreadLines() {
+    const shown = [...this.items.values()].flatMap(({ lines }) => lines).filter(({ listing }) => listing.unread);
+    const lines = new Map(shown.map((line) => [line.entry.index, line]));
+    let before;
+    while (this.client.connection.state === 'online') {
+      const page = await super.fetchPage({ before, unread: true });
+      for (const listing of page?.messages ?? []) {
+        const entry = this.get(listing.index);
+        if (entry) lines.set(entry.index, { entry, listing });
+      }
+      if (!page?.more) break;
+      before = page.next;
+    }
+    return [...lines.values()];
+  }
+
   reset() {
     super.reset();
     this.#kept.clear();
+    this.#cleared.clear();
   }
 
   /** @param {ChatEvent} event */

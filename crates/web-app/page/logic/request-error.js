@@ -12,8 +12,12 @@ export const DOUBTFUL = ['offline', 'unknown', 'internal'];
 /** A request failed, for the reason given by the gateway. */
 export class RequestError extends Error {
   /** @param {{reason?: string, description?: string, [key: string]: any}} failure */
-  constructor({ reason = 'other', description = '' }) {
+  constructor({ reason = 'other', description = '', taken_by, name_error }) {
     super(description);
     this.reason = reason;
+    /** What has the name that the request wanted. @type {string | undefined} */
+    this.taken_by = taken_by;
+    /** What is wrong with a name in the request. @type {string | undefined} */
+    this.name_error = name_error;
   }
 }

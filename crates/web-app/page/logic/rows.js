@@ -39,8 +39,8 @@ const isStored = ({ index, write }) => index !== Infinity || !!write?.index;
 /** Messages of one author within this time are shown as a group. */
 const GROUP = 5 * 60_000;
 
-/** Whether a message comes too late for a group. An item of a list names its author once a day. @param {Date} time @param {Date} start @param {boolean} isInItem */
-const isLater = (time, start, isInItem) => (isInItem ? time.toDateString() !== start.toDateString() : time.getTime() - start.getTime() > GROUP);
+/** Whether a message comes too late for a group. A list has no lines between days. @param {Date} time @param {Date} start */
+const isLater = (time, start) => time.getTime() - start.getTime() > GROUP || time.toDateString() !== start.toDateString();
 
 /** @param {Entry} entry */
 const changesMembers = ({ service = '' }) => ['join', 'invite', 'remove'].includes(service);
@@ -103,7 +103,7 @@ export function rowsOf(entries, { line = null, thread, isApart, hasDates, hasEnd
     else if (index === editing && hasContent(entry)) separate({ key: `editor ${index}`, type: 'editor' });
     else {
       const first = group?.from !== from || !group.bot !== !entry.bot || (!thread && group.reply_to !== entry.reply_to)
-        || isLater(date, new Date(group.timestamp), !!item);
+        || isLater(date, new Date(group.timestamp));
       if (first && (item || !isApart)) group = entry;
       const counts = thread ? { replies: 0, unread: 0 } : { replies, unread };
       const marks = { isFound: index === found, isLatestOwn: entry === latestOwn, list };

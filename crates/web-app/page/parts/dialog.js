@@ -6,6 +6,17 @@ import { isRepeat } from './repeats.js';
 
 let dialogs = 0;
 
+/** Dispatches `change` when a dialog has opened, and before a closed one is removed. */
+export const dialogStack = new EventTarget();
+
+/** Chromium gives a field its focus back after a dialog, but not its caret. The field then swallows all typing. */
+function restoreCaret() {
+  const field = document.activeElement;
+  if (!(field instanceof HTMLTextAreaElement || field instanceof HTMLInputElement)) return;
+  field.blur();
+  field.focus({ preventScroll: true });
+}
+
 /**
  * Opens a dialog above the page. Closing it removes it. A click outside closes it, unless it is a bot's `modal`.
  * @param {{title: string, kind?: 'large' | 'modal' | 'popup' | 'sheet' | 'small' | 'viewer'}} options @param {...(import('../dom.js').Child)} content
@@ -16,7 +27,9 @@ export function openDialog({ title, kind }, ...content) {
     class: kind ?? '',
     'aria-labelledby': heading.id,
     onclose: () => {
+      dialogStack.dispatchEvent(new Event('change'));
       dialog.remove();
+      restoreCaret();
       router.noteDialog();
       raiseNotice();
     },
@@ -25,6 +38,7 @@ export function openDialog({ title, kind }, ...content) {
   }, h('div', { class: 'dialog' }, h('header', null, heading, iconButton('close', t.close, () => dialog.close())), ...content));
   document.body.append(dialog);
   dialog.showModal();
+  dialogStack.dispatchEvent(new Event('change'));
   raiseNotice();
   if (kind === 'popup' && !isTouch() && !narrowScreen.matches) router.notePopover(dialog);
   else router.noteDialog(dialog);

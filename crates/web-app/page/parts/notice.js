@@ -11,9 +11,12 @@ const waiting = h('div', { class: 'slow-write', role: 'status' });
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let timer;
 
+/** @returns {Element | undefined} */
+export const topDialog = () => [...document.querySelectorAll('dialog[open]')].at(-1);
+
 /** Moves the notices into the topmost dialog, since everything outside it is covered, also for screen readers. */
 export function raiseNotice() {
-  const parent = [...document.querySelectorAll('dialog[open]')].at(-1) ?? document.body;
+  const parent = topDialog() ?? document.body;
   if (notice.parentElement !== parent) parent.append(waiting, notice);
 }
 

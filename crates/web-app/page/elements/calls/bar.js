@@ -41,7 +41,7 @@ export class CallBar extends View {
     this.client.addEventListener('show_call', () => this.#resize('open'), { signal });
     addEventListener('hashchange', () => this.#shrink(), { signal });
     addEventListener('keydown', (event) => this.#press(event), { signal, capture: true });
-    addEventListener('pagehide', () => this.client.calls.own?.hangUp(), { signal });
+    addEventListener('pagehide', () => this.client.calls.own?.unload(), { signal });
   }
 
   disconnectedCallback() {
@@ -130,7 +130,7 @@ export class CallBar extends View {
       // Inside another element, these do not inherit the focus from the buttons of the call.
       return [h('div', { class: 'row' },
         drawRetryButton(this.client, own),
-        iconButton('close', t.close, () => own.end(), { name: 'dismiss' }))];
+        iconButton('close', t.close, () => own.hangUp(), { name: 'dismiss' }))];
     }
     const toggle = (/** @type {keyof typeof SYMBOLS} */ source) => {
       const isOn = capture.isOn(source);

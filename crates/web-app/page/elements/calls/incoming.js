@@ -1,6 +1,8 @@
 import { button, h, reconcile } from '../../dom.js';
 import { labelOf } from '../../logic/store.js';
 import { ringOnce } from '../../notifications.js';
+import { dialogStack } from '../../parts/dialog.js';
+import { topDialog } from '../../parts/notice.js';
 import { t } from '../../settings.js';
 import { avatar } from '../symbol.js';
 import { View } from '../view.js';
@@ -13,8 +15,27 @@ const PERIOD = 3500;
 export class IncomingCalls extends View {
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #timer;
+  /** Marks the element's place in the page while it is in a dialog. */
+  #home = h('template');
+  #raise = () => {
+    // Nothing outside the topmost dialog can be pressed.
+    const dialog = this.client.calls.incoming.length ? topDialog() : undefined;
+    if (dialog && this.parentElement !== dialog) dialog.append(this);
+    else if (!dialog && this.previousSibling !== this.#home) this.#home.after(this);
+  };
+
+  build() {
+    if (!this.#home.parentNode) this.before(this.#home);
+    dialogStack.addEventListener('change', this.#raise);
+  }
+
+  disconnectedCallback() {
+    super.disconnectedCallback();
+    dialogStack.removeEventListener('change', this.#raise);
+  }
 
   update() {
+    this.#raise();
     const { incoming } = this.client.calls;
     reconcile(this, incoming, { key: ({ call }) => String(call), create: (call) => this.#draw(call) });
     if (incoming.length && !this.#timer) this.#ring();

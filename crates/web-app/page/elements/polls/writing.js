@@ -1,8 +1,9 @@
 /** Creating and editing a poll. */
 import { button, h } from '../../dom.js';
+import { isolate } from '../../logic/names.js';
 import { flawOf, withoutControls } from '../../logic/outgoing.js';
 import { optionsIn, readPollCommand } from '../../logic/polls/command.js';
-import { changesQuestion, changesVotes, NUMBERS, pollText, repeatedIn, typedOptions } from '../../logic/polls/poll.js';
+import { changedVotes, changesQuestion, NUMBERS, pollText, repeatedIn, typedOptions } from '../../logic/polls/poll.js';
 import { confirm, openDialog } from '../../parts/dialog.js';
 import { field, form } from '../../parts/forms.js';
 import { t } from '../../settings.js';
@@ -40,6 +41,12 @@ export async function createPoll(typed, post) {
   return new Promise((resolve) => dialog.addEventListener('close', () => resolve(dialog.returnValue === 'done')));
 }
 
+/** @param {{from?: string, to?: string}} change @returns {string} */
+function describeChange({ from, to }) {
+  if (to === undefined) return texts.votesLost(isolate(from ?? ''));
+  return from === undefined ? texts.votesInherited(isolate(to)) : texts.votesMoved(isolate(from), isolate(to));
+}
+
 /**
  * Asks before an edit ends a poll, or gives votes another meaning. Throws if it makes two options equal.
  * @param {import('../../logic/entry.js').Entry} entry @param {string} text @returns {Promise<boolean>}
@@ -50,6 +57,8 @@ export async function confirmPollEdit(entry, text) {
   const repeated = repeatedIn(after);
   if (repeated && !repeatedIn(before)) throw complaint(texts.repeated(repeated));
   if (before.length && !after.length) return confirm({ title: texts.endTitle, text: texts.endText, action: t.save });
-  if (changesVotes(entry, text)) return confirm({ title: texts.editTitle, text: texts.editText, action: t.save });
+  const changes = changedVotes(entry, text).map(describeChange);
+  if (changes.length && changesQuestion(entry, text)) changes.push(texts.questionText);
+  if (changes.length) return confirm({ title: texts.editTitle, text: changes.join(' '), action: t.save });
   return !changesQuestion(entry, text) || confirm({ title: texts.questionTitle, text: texts.questionText, action: t.save });
 }

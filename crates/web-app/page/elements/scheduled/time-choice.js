@@ -1,6 +1,6 @@
 /** Lets the user choose when a message is sent. */
 import { h } from '../../dom.js';
-import { momentsAt, presetsAt } from '../../logic/scheduled/times.js';
+import { momentsAt, needsDate, presetsAt } from '../../logic/scheduled/times.js';
 import { field, form, localValue } from '../../parts/forms.js';
 import { openPopover } from '../../parts/popover.js';
 import { row } from '../../parts/row.js';
@@ -13,8 +13,12 @@ const texts = t.scheduled;
 
 const CLOCK = /** @type {const} */ ({ weekday: 'short', hour: 'numeric', minute: '2-digit' });
 const inWeek = timeFormat(CLOCK);
+const withDate = timeFormat({ ...CLOCK, day: 'numeric', month: 'short' });
 const inYear = timeFormat({ ...CLOCK, day: 'numeric', month: 'short', timeZoneName: 'short' });
 const withYear = timeFormat({ ...CLOCK, day: 'numeric', month: 'short', year: 'numeric', timeZoneName: 'short' });
+
+/** A time that is offered in a menu. @param {Date} at @returns {string} */
+export const presetText = (at) => (needsDate(at, new Date()) ? withDate : inWeek).format(at);
 
 /** A time with its day and its zone. @param {Date | string} at @returns {string} */
 export function whenText(at) {
@@ -55,7 +59,7 @@ export function chooseTime(anchor) {
   };
   const presets = presetsAt(new Date());
   const rows = presets.map(({ name, at }, n) =>
-    row({ title: texts.presets[name], end: h('span', { class: 'hint' }, inWeek.format(at)), press: () => choose(at) }, { name, autofocus: n === 0 }));
+    row({ title: texts.presets[name], end: h('span', { class: 'hint' }, presetText(at)), press: () => choose(at) }, { name, autofocus: n === 0 }));
   const time = timeField(presets[1].at);
   const popover = openPopover(anchor, { title: texts.later, width: WIDTH }, h('div', { class: 'menu' }, rows),
     form(async () => choose(time.read()), time.element, h('div', { class: 'buttons' }, h('button', { class: 'primary' }, texts.schedule))));

@@ -114,12 +114,6 @@ export class Calls {
       case 'restored':
         this.own?.end();
         for (const known of [this.#running, this.#ended, this.#doubtful, this.#answered]) known.clear();
-        this.refresh();
-        break;
-      case 'caught_up':
-      case 'joined':
-      case 'left':
-        this.refresh();
         break;
     }
   }

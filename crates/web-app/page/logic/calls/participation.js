@@ -45,6 +45,7 @@ export class Participation {
   failure;
   /** Whether the microphone was on when the call failed. */
   hadMicrophone = true;
+  #hasLeft = false;
   #awakeAt = Date.now();
   #client;
   #ending = new AbortController();
@@ -73,7 +74,9 @@ export class Participation {
    */
   async begin(message, withMicrophone = true) {
     const { calls } = this.#client;
-    calls.own?.hangUp();
+    // Another attempt at a call must not end it.
+    if (calls.own?.conversation === this.conversation) calls.own.end();
+    else calls.own?.hangUp();
     calls.own = this;
     // Listening does not wait for the permission.
     if (withMicrophone) this.capture.turnOn('microphone');
@@ -92,6 +95,18 @@ export class Participation {
     this.end();
   }
 
+  /** The page is being closed, or only reloaded. */
+  unload() {
+    if (!this.#isAwaited) this.#sayGoodbye();
+    this.end();
+  }
+
+  /** Whether a goodbye would end the call for somebody who has answered or made it, and who would rather wait. @returns {boolean} */
+  get #isAwaited() {
+    const running = this.#client.calls.in(this.conversation);
+    return !this.conversation.isChannel && !!running && running.ringing.every((user) => user === this.#client.user);
+  }
+
   /** The page has lost the chat. A call that has not started must not wait for it with the microphone on. */
   failUnlessStarted() {
     if (this.call === undefined) this.#fail({ reason: 'offline' });
@@ -107,7 +122,7 @@ export class Participation {
   /** @param {{reason: string}} failure */
   #fail(failure) {
     if (!this.isActive) return;
-    this.#sayGoodbye();
+    if (!this.#isAwaited) this.#sayGoodbye();
     this.failure = failure;
     this.hadMicrophone = this.capture.isOn('microphone') || this.capture.isPending('microphone');
     this.#stop('failed');
@@ -129,7 +144,9 @@ export class Participation {
   }
 
   #sayGoodbye() {
-    if (this.isActive && this.call) this.#client.calls.leave(this.call);
+    if (this.#hasLeft || this.state === 'over' || !this.call) return;
+    this.#hasLeft = true;
+    this.#client.calls.leave(this.call);
   }
 
   /** @param {'failed' | 'over'} state */

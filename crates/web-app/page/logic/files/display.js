@@ -18,6 +18,11 @@ const NARROWEST = 120;
 /** The longest name that the chat takes. */
 const LONGEST_NAME = 255;
 const UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
+/** The name that the page gives a recording, in any of its languages. Nothing else marks one, so older ones are found too. */
+const VOICE_NAME = /^(Voice message|Mensagem de voz) \d{4}-\d\d-\d\d \d\d\.\d\d\.(?:m4a|ogg|weba)$/;
+
+/** @param {{name: string}} file @returns {boolean} */
+export const isVoiceMessage = ({ name }) => VOICE_NAME.test(name);
 
 /** @param {FileInfo} file @returns {boolean} */
 export const isPicture = ({ type }) => !!type?.startsWith('image/');
@@ -70,4 +75,7 @@ export function fittingName(name) {
 }
 
 /** A message where only text can be shown. @param {string | null | undefined} text @param {{name: string}[]} [files] @returns {string} */
-export const summaryOf = (text, files = []) => [text, files.length > 0 && `📎 ${files.map(({ name }) => name).join(', ')}`].filter(Boolean).join('\n');
+export function summaryOf(text, files = []) {
+  const names = files.map(({ name }) => name.replace(VOICE_NAME, '$1')).join(', ');
+  return [text, files.length > 0 && `${files.every(isVoiceMessage) ? '🎤' : '📎'} ${names}`].filter(Boolean).join('\n');
+}

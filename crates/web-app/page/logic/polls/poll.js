@@ -69,19 +69,33 @@ export const isOption = (entry, emoji) => !!pollOf(entry)?.options.some((option)
 export const votersOf = (entry, emoji) =>
   [...new Set(groupsOf(entry).filter((group) => bare(group.emoji) === bare(emoji)).flatMap((group) => giversOf(entry, group)))];
 
-/** The entry with only those reactions that are no votes. @param {Entry} entry @param {Poll} poll @returns {Entry} */
-export const withoutVotes = (entry, { options }) =>
-  ({ ...entry, reaction_groups: groupsOf(entry).filter((group) => !options.some(({ emoji }) => bare(group.emoji) === bare(emoji))) });
+/** @param {Entry} entry @param {string[]} emoji @returns {Entry} */
+const withoutReactions = (entry, emoji) =>
+  ({ ...entry, reaction_groups: groupsOf(entry).filter((group) => !emoji.some((one) => bare(group.emoji) === bare(one))) });
+
+/** A poll's entry with only those reactions that are no votes, not even for a removed option. @param {Entry} entry @returns {Entry} */
+export const withoutVotes = (entry) => withoutReactions(entry, NUMBERS);
+
+/** Any entry without the votes for removed options. Only their voters could take them back. @param {Entry} entry @returns {Entry} */
+export const withoutLostVotes = (entry) =>
+  (pollOf(entry) ? withoutReactions(entry, NUMBERS.filter((emoji) => !isOption(entry, emoji))) : entry);
 
 /** The options as they were typed, by their emoji. A text that is no poll has none. @param {Entry['text']} text @returns {Map<string, string>} */
 export const typedOptions = (text) => new Map(pollOf({ text })?.options.map(({ emoji, words }) => [emoji, words.join('').trim()]));
 
-/** Whether an edit of a poll gives another meaning to a number that has votes. @param {Entry} entry @param {string} text @returns {boolean} */
-export function changesVotes(entry, text) {
+/**
+ * The numbers with votes to which an edit of a poll gives other words. A removed option lacks `to`, and one that gets its votes `from`.
+ * @param {Entry} entry @param {string} text @returns {{from?: string, to?: string}[]}
+ */
+export function changedVotes(entry, text) {
   const before = typedOptions(entry.text);
   const after = typedOptions(text);
-  return before.size > 0 && NUMBERS.some((emoji) => votersOf(entry, emoji).length > 0 && before.get(emoji) !== after.get(emoji));
+  const voted = before.size ? NUMBERS.filter((emoji) => votersOf(entry, emoji).length > 0) : [];
+  return voted.map((emoji) => ({ from: before.get(emoji), to: after.get(emoji) })).filter(({ from, to }) => from !== to);
 }
+
+/** Whether an edit of a poll gives another meaning to a number that has votes. @param {Entry} entry @param {string} text @returns {boolean} */
+export const changesVotes = (entry, text) => changedVotes(entry, text).length > 0;
 
 /** Whether an edit replaces a question on which people have voted. @param {Entry} entry @param {string} text @returns {boolean} */
 export function changesQuestion(entry, text) {
@@ -96,7 +110,8 @@ export function withEarlierNumbers(entry, text) {
   if (!changesVotes(entry, text) || repeatedIn(options.map(([, words]) => words))) return text;
   const earlier = new Map([...typedOptions(entry.text)].map(([emoji, words]) => [words, emoji]));
   const kept = options.map(([, words]) => earlier.get(words));
-  const wanted = options.map(([emoji], n) => kept[n] ?? (kept.includes(emoji) ? undefined : emoji));
+  const hasLostVotes = (/** @type {string} */ emoji) => !isOption(entry, emoji) && votersOf(entry, emoji).length > 0;
+  const wanted = options.map(([emoji], n) => kept[n] ?? (kept.includes(emoji) || hasLostVotes(emoji) ? undefined : emoji));
   const free = NUMBERS.filter((emoji) => !wanted.includes(emoji)).sort((a, b) => votersOf(entry, a).length - votersOf(entry, b).length);
   const numbers = new Map(options.map(([emoji], n) => [emoji, wanted[n] ?? free.shift()]));
   return text.split('\n').map((line) => {

@@ -15,6 +15,9 @@ export function momentsAt(local) {
   return offsets.filter((offset) => offsetAt(asUtc + offset) === offset).map((offset) => new Date(asUtc + offset));
 }
 
+/** Whether its weekday alone could mislead, as "Monday" does on a Monday. @param {Date} at @param {Date} now @returns {boolean} */
+export const needsDate = (at, now) => at.getTime() - now.getTime() > 2 * DAY;
+
 /** @param {Date} now @returns {{name: 'hour' | 'today' | 'tomorrow' | 'monday', at: Date}[]} */
 export function presetsAt(now) {
   const morningIn = (/** @type {number} */ days) => new Date(now.getFullYear(), now.getMonth(), now.getDate() + days, MORNING);

@@ -18,7 +18,7 @@ export default {
   answered: (text) => `You: ${text}`,
   markOne: 'Mark as read',
   markAll: 'Mark all as read',
-  markAllHint: 'Applies to all channels, conversations and threads',
+  markAllHint: 'The other messages of your channels stay unread',
   actions: { more: 'More actions', unread: 'Mark as unread' },
 
   unreads: {

@@ -21,7 +21,7 @@ export default {
   answered: (text) => `Você: ${text}`,
   markOne: 'Marcar como lida',
   markAll: 'Marcar tudo como lido',
-  markAllHint: 'Vale para todos os canais, conversas e respostas',
+  markAllHint: 'As outras mensagens dos seus canais continuam não lidas',
   actions: { more: 'Mais ações', unread: 'Marcar como não lida' },
 
   unreads: {

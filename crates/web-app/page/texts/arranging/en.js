@@ -25,6 +25,7 @@ export default {
   name: 'Name of the section',
   hint: 'Only you see your sections, on all your devices.',
   needsName: 'Give the section a name.',
+  nameTaken: 'You have a section with that name already. Choose another one.',
   empty: 'Move a conversation here from its menu.',
   rename: 'Rename section',
   up: 'Move up',

@@ -30,6 +30,7 @@ export default {
   name: 'Nome da seção',
   hint: 'Só você vê suas seções, em todos os seus aparelhos.',
   needsName: 'Dê um nome à seção.',
+  nameTaken: 'Você já tem uma seção com esse nome. Escolha outro.',
   empty: 'Traga uma conversa pelo menu dela.',
   rename: 'Renomear a seção',
   up: 'Mover para cima',

@@ -16,5 +16,7 @@ export default {
   questionTitle: 'Change a question that has votes?',
   questionText: 'The votes stay, so they will look like answers to the new question. To ask something else, create a new poll.',
   editTitle: 'Change options that have votes?',
-  editText: 'A vote stays with its number, so it will count for whatever you write there.',
+  votesLost: (option) => `The votes for “${option}” will no longer count.`,
+  votesMoved: (from, to) => `The votes for “${from}” will count for “${to}”.`,
+  votesInherited: (option) => `The votes for an option that was removed will count for “${option}”.`,
 };

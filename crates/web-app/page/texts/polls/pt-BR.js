@@ -19,5 +19,10 @@ export default {
   questionTitle: 'Alterar uma pergunta que já tem votos?',
   questionText: 'Os votos ficam, e vão parecer respostas à nova pergunta. Para perguntar outra coisa, crie uma nova enquete.',
   editTitle: 'Alterar opções que já têm votos?',
-  editText: 'Cada voto fica com o seu número, e passa a valer para o que você escrever ali.',
+  /** @type {(option: string) => string} */
+  votesLost: (option) => `Os votos em “${option}” deixam de contar.`,
+  /** @type {(from: string, to: string) => string} */
+  votesMoved: (from, to) => `Os votos em “${from}” passam a valer para “${to}”.`,
+  /** @type {(option: string) => string} */
+  votesInherited: (option) => `Os votos de uma opção removida passam a valer para “${option}”.`,
 };

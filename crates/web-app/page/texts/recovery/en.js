@@ -39,7 +39,15 @@ export default {
   recoverText: 'Their sessions and tokens end, and the addresses and logins that they set in the last 30 days are suspended.',
   thenLink: 'You then get a link for a new password. Send it to them at once, because the present password works until they use it.',
   thenOperator: 'The present password works until the operator resets it with “papo invite”.',
+  questions: {
+    hook: 'Revoke this webhook?',
+    link: 'Revoke this invitation link?',
+    member: 'Remove this person from the channel?',
+    address: 'Erase this e-mail address?',
+  },
   reinstate: 'Reinstate',
+  reinstateAddress: 'Reinstate this e-mail address?',
+  reinstateLogin: 'Reinstate this login?',
   reinstateAll: (n) => `Reinstate these ${n} addresses`,
   reinstateText: 'Whoever controls an address or a login can enter its account, and read the private messages there.',
 };

@@ -47,7 +47,16 @@ export default {
   recoverText: 'As sessões e os tokens dessa pessoa terminam, e os e-mails e os logins que ela definiu nos últimos 30 dias são suspensos.',
   thenLink: 'Em seguida você recebe um link para uma senha nova. Mande-o logo, porque a senha atual vale até que ele seja usado.',
   thenOperator: 'A senha atual vale até que o operador a redefina com “papo invite”.',
+  /** @type {Record<string, string>} */
+  questions: {
+    hook: 'Revogar este webhook?',
+    link: 'Revogar este link de convite?',
+    member: 'Remover esta pessoa do canal?',
+    address: 'Apagar este e-mail?',
+  },
   reinstate: 'Restabelecer',
+  reinstateAddress: 'Restabelecer este e-mail?',
+  reinstateLogin: 'Restabelecer este login?',
   /** @type {(n: number) => string} */
   reinstateAll: (n) => `Restabelecer estes ${n} e-mails`,
   reinstateText: 'Quem controla um e-mail ou um login pode entrar na conta, e ler as mensagens privadas dela.',
