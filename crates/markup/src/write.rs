@@ -7,7 +7,7 @@ use std::ops::Range;
 use crate::link::{addresses, is_safe, looks_like_address};
 use crate::mask::{destination, mask};
 use crate::mention::Names;
-use crate::{Node, parse, tree};
+use crate::{Node, parse, time, tree};
 
 /// The longest address of a link, in bytes. A longer one would leave no room for the message.
 const ADDRESS_BYTES: usize = 4096;
@@ -116,7 +116,12 @@ fn has_mark(word: &str) -> bool {
 fn as_code(text: &str, special: impl Fn(&str) -> bool) -> String {
     let masked = mask(text).text;
     let (mut written, mut done) = (String::new(), 0);
-    for word in words(text).filter(|word| special(&masked[word.clone()])) {
+    // A time must stay whole, also if a mark touches it.
+    let mut outside_times = text.to_owned();
+    for (range, _) in time::all_in(text) {
+        outside_times.replace_range(range.clone(), &" ".repeat(range.len()));
+    }
+    for word in words(&outside_times).filter(|word| !word.is_empty() && special(&masked[word.clone()])) {
         written.extend([&text[done..word.start], &code(&text[word.clone()])]);
         done = word.end;
     }

@@ -1,6 +1,5 @@
 //! What Slack writes between `<` and `>`: links, mentions and dates. Also the entities that stand for those signs.
 
-use jiff::Timestamp;
 use papo_markup::write;
 
 use crate::date;
@@ -60,15 +59,6 @@ pub(crate) fn replace_angles(
         }
     }
     replaced + &text[done..]
-}
-
-/// Returns the sender's own words for a date, or else the time in UTC: a message has one text for all readers.
-pub(crate) fn date(seconds: &str, fallback: &str) -> Option<String> {
-    if !fallback.is_empty() {
-        return Some(decode(fallback));
-    }
-    let time = Timestamp::from_second(seconds.parse().ok()?).ok()?;
-    Some(time.strftime("%Y-%m-%d %H:%M:%S UTC").to_string())
 }
 
 /// Returns a link with a label in Markdown. An address that cannot be a link is shown as text.

@@ -67,10 +67,11 @@ pub(crate) fn row(origin: Origin, parts: impl Iterator<Item = String>) -> String
 pub(crate) fn text_object(origin: Origin, object: &Value) -> String {
     let dialect = if object["type"] == "plain_text" { Dialect::Plain } else { Dialect::Slack };
     let text = words(origin, object);
-    if origin == Origin::Slack && dialect == Dialect::Slack {
-        return convert(&code::as_typed(&text), dialect);
+    match (origin, dialect) {
+        (Origin::Slack, Dialect::Slack) => convert(&code::as_typed(&text), dialect),
+        (Origin::Hook, Dialect::Slack) => convert(&code::with_names(&text), dialect),
+        _ => convert(&text, dialect),
     }
-    convert(&text, dialect)
 }
 
 /// Returns the text of a text object, or a text that stands in its place.

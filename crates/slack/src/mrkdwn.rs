@@ -32,8 +32,8 @@ pub(crate) fn convert(text: &str, dialect: Dialect) -> String {
         Dialect::Unknown if is_markdown(text) => formatted(text, Dialect::Markdown),
         Dialect::Typed if !text.contains(['*', '_', '~', '`', '<', '>', '&', '#']) => text.to_owned(),
         Dialect::Typed => formatted(&without_dead_links(&code::as_typed(text)), dialect),
-        Dialect::Slack | Dialect::Unknown => formatted(&code::with_names(text), dialect),
-        Dialect::Markdown => formatted(text, dialect),
+        Dialect::Unknown => formatted(&code::with_names(text), dialect),
+        Dialect::Slack | Dialect::Markdown => formatted(text, dialect),
     };
     let indentation = markdown.len() - markdown.trim_start().len();
     let first_line = markdown[..indentation].rfind('\n').map_or(0, |at| at + 1);

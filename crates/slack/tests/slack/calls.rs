@@ -103,3 +103,21 @@ fn shortening_uncovers_no_name() {
         assert!(text.contains(papo_markup::OMISSION));
     }
 }
+
+#[test]
+fn an_id_in_code_is_a_name_that_calls_nobody() {
+    let user = json!({ "type": "user", "user_id": "U1", "style": { "code": true } });
+    let parts = [
+        json!({ "type": "rich_text_section", "elements": [user] }),
+        json!({ "type": "rich_text_preformatted", "elements": [{ "type": "user", "user_id": "U1" }] }),
+    ];
+    for (payload, expected) in [
+        (json!({ "text": "`<@U1> <#C1|x> <!subteam^S1>`" }), "`@ana #ana @ana`"),
+        (json!({ "markdown_text": "```\n<@U1> <#else>\n```" }), "```\n@ana <#else>\n```"),
+        (json!({ "blocks": [{ "type": "rich_text", "elements": parts }] }), "`@ana`\n\n```\n@ana\n```"),
+    ] {
+        let mut arguments = payload.as_object().unwrap().clone();
+        papo_slack::replace_ids(&mut arguments, &|_| Some("ana".to_owned()));
+        assert_eq!(read(&arguments.into()).text, expected);
+    }
+}

@@ -157,6 +157,17 @@ fn a_task_changes_in_its_place_and_final_blocks_follow_the_text() {
     assert_eq!(journal::line(1, &arguments(&json!({ "chunks": [{ "type": "other" }] }))), None);
 }
 
+#[test]
+fn the_details_and_the_output_of_a_task_are_appended() {
+    let update = |details: &str, output: Option<&str>| {
+        let task = json!({ "type": "task_update", "id": "1", "title": "Build", "status": "complete", "details": details, "output": output });
+        json!({ "chunks": [task] })
+    };
+    let message =
+        streamed([update("The build ", Some("3 ")), update("has ", None), update("passed.", Some("tests"))]);
+    assert_eq!(message.text(), "✅ Build\n> The build has passed.\n> 3 tests");
+}
+
 proptest! {
     #![proptest_config(config(12))]
 

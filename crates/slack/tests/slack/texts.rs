@@ -32,7 +32,7 @@ fn emphasis_and_quotes_are_converted() {
 }
 
 #[test]
-fn angle_brackets_become_links_mentions_and_dates() {
+fn angle_brackets_become_links_and_mentions() {
     check(&[
         ("<https://a.org/?a=1&amp;b=2|A &amp; B>", "[A & B](https://a.org/?a=1&b=2)"),
         ("see <https://a.org/x_y>.", "see https://a.org/x_y."),
@@ -42,8 +42,6 @@ fn angle_brackets_become_links_mentions_and_dates() {
         ("<ssh://db|the host> <javascript:x()|y>", "the host (ssh://db) <javascript:x()|y>"),
         ("<!channel> <!here|here> <!everyone>", "@channel @here @everyone"),
         ("<@ana> <@U1|bia> <#C1|ops> <!subteam^S1|@dba>", "@ana @bia #ops @dba"),
-        ("<!date^1767225600^{date}|Jan 1> <!date^1767225600^{date}>", "Jan 1 2026-01-01 00:00:00 UTC"),
-        ("<!date^1767225600^{date}^https://a.org|Jan 1>", "[Jan 1](https://a.org)"),
         ("&lt;!channel&gt; &amp;lt; &copy;", "<!channel> &lt; &copy;"),
     ]);
 }
@@ -52,6 +50,8 @@ fn angle_brackets_become_links_mentions_and_dates() {
 fn code_keeps_its_content_and_gets_its_own_lines() {
     check(&[
         ("`*a* <!here> &lt;b&gt;`", "`*a* <!here> <b>`"),
+        ("`<@ana>` `<#C1|ops> <!subteam^S1|@dba>`", "`@ana` `#ops @dba`"),
+        ("```\n<@ana> <#if a> <@b/> &lt;@c&gt;\n```", "```\n@ana <#if a> <@b/> <@c>\n```"),
         ("Log: ```error\n*b*``` *done*", "Log: \n```\nerror\n*b*\n```\n**done**"),
         ("```make *all*```", "```\nmake *all*\n```"),
         ("run ```make``` now", "run ```make``` now"),

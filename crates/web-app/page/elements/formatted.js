@@ -1,10 +1,12 @@
 /** Draws the tree that the gateway makes of a message's Markdown. */
 import { h, icon } from '../dom.js';
 import { reachableLink } from '../logic/addresses.js';
+import { withoutArchivePath } from '../logic/bots/archive-links.js';
 import { splitAtChannels } from '../logic/channels.js';
 import { isTable, splitAtAddresses } from '../logic/tree.js';
 import { addressOfPage, routeTo } from '../route.js';
 import { t } from '../settings.js';
+import { drawWrittenTime } from './bot/written-time.js';
 import { drawCode, drawTokens } from './code-block.js';
 import { drawEmoji } from './picture.js';
 import { copyWithMarks } from './source.js';
@@ -57,7 +59,7 @@ function directed(block) {
 
 /** @param {string | undefined} written @param {(Node | string)[]} content @returns {HTMLElement} */
 export function drawLink(written, content) {
-  const href = written && reachableLink(written, addressOfPage());
+  const href = written && withoutArchivePath(reachableLink(written, addressOfPage()), addressOfPage());
   const target = href?.startsWith(`${addressOfPage()}#/`) ? null : '_blank';
   // The text of a link may differ from where it leads.
   return h('a', { href, title: href, target, dir: 'auto', rel: 'noopener noreferrer nofollow' }, content);
@@ -82,6 +84,7 @@ function drawTable(rows, align, client) {
 /** Names and channels stay as they were typed, so that columns line up and a copy is exact. @param {TextNode[]} nodes @param {Client} client */
 const drawVerbatim = (nodes, client) => drawCode(client, nodes.map((node) => {
   if (typeof node === 'string') return node;
+  if (node.type === 'time') return drawNode(node, client, false);
   return node.href ? drawLink(node.href, childrenOf(node).map(String)) : h(client.handles.callsUser([node.user ?? '']) ? 'mark' : 'span', { class: 'mention' }, node.text);
 }));
 
@@ -106,7 +109,8 @@ function drawList(start, items) {
 }
 
 /** @param {Exclude<TextNode, string>} node @param {Client} client @param {boolean} isInLink @returns {Node | string} */
-function drawNode({ type, children = [], text, href, user, start, level, done, align = [], language, tokens }, client, isInLink) {
+function drawNode({ type, children = [], text, href, user, start, level, done, align = [], language, tokens, ...time }, client, isInLink) {
+  if (type === 'time') return drawWrittenTime(time.timestamp ?? 0, time.format ?? '');
   if (type === 'table') return drawTable(children, align, client);
   if (type === 'verbatim') return drawVerbatim(children.flatMap(childrenOf), client);
   const content = drawTree(children, client, isInLink || type === 'link');

@@ -88,7 +88,8 @@ impl Socket {
         let stream = TcpStream::connect(local(gateway.port())).unwrap();
         stream.set_read_timeout(Some(PATIENCE)).unwrap();
         let mut socket = Self(tungstenite::client(opened["url"].as_str().unwrap(), stream).unwrap().0);
-        assert_eq!(socket.read()["type"], "hello");
+        let hello = socket.read();
+        assert_eq!([&hello["type"], &hello["debug_info"]["host"]], ["hello", "papo"]);
         socket
     }
 

@@ -1,6 +1,6 @@
 /** The elements that are the browser's own inputs. */
 import { button, h } from '../../dom.js';
-import { isTyped, sendsActions } from '../../logic/blocks/layout.js';
+import { isTyped, sendsActions, swapDecimalSign } from '../../logic/blocks/layout.js';
 import { localValue } from '../../parts/forms.js';
 import { t } from '../../settings.js';
 import { nameOf } from './surface.js';
@@ -50,10 +50,11 @@ function keyboardOf({ type, decimal, min }) {
 /** All types are plain text fields, because the browser's others hide or change what is half typed. @param {Surface} surface @param {Field} field @returns {HTMLElement} */
 export function drawTextField(surface, field) {
   const { form } = surface;
-  const { type, label, multiline, decimal } = field.element;
+  const { type, label, multiline } = field.element;
+  const translate = (/** @type {string} */ text) => (type === 'number' ? swapDecimalSign(text, t.blocks.decimalSign) : text);
   const oninput = (/** @type {Event} */ { target }) => {
     const { value } = /** @type {HTMLInputElement} */ (target);
-    const values = [decimal ? value.replace(t.blocks.decimalSign, '.') : value];
+    const values = [translate(value)];
     if (isSentBy(field, 'typing')) surface.type(field, values);
     else form.set(field, values);
   };
@@ -67,7 +68,8 @@ export function drawTextField(surface, field) {
     surface.endTyping();
     if (!sends) surface.host.submit?.();
   };
-  const options = { ...inputOptions(surface, field, form.get(field)[0] ?? ''), placeholder: label, autocomplete: 'off', oninput, onkeydown };
+  const shown = translate(form.get(field)[0] ?? '');
+  const options = { ...inputOptions(surface, field, shown), placeholder: label, autocomplete: 'off', oninput, onkeydown };
   if (multiline) return h('textarea', { ...options, class: 'lines-input', rows: 4, dir: 'auto' });
   const exact = type !== 'text' && { autocapitalize: 'none', spellcheck: false };
   return h('input', { ...options, ...exact, type: 'text', inputMode: keyboardOf(field.element) });

@@ -69,3 +69,10 @@ export function partsOf(layout) {
   }
   return parts;
 }
+
+/**
+ * Turns a number as the user writes it into the bot's form, and back. The two signs change places, so a mark for thousands stays a mistake.
+ * @param {string} number @param {string} decimalSign of the user's language @returns {string}
+ */
+export const swapDecimalSign = (number, decimalSign) => [...number]
+  .map((character) => (character === '.' ? decimalSign : character === decimalSign ? '.' : character)).join('');

@@ -47,14 +47,6 @@ export class Apps {
     return all.filter((shortcut) => shortcut.type === type);
   }
 
-  /** @param {import('../connection.js').ChatEvent} event */
-  hear({ event, service, user }) {
-    // A guest can use only the bots in their channels.
-    const changesMembers = ['joined', 'left', 'member_joined', 'member_left'].includes(event) || ['invite', 'remove'].includes(service);
-    const changesAccess = (changesMembers && this.#client.guest) || (event === 'person' && user === this.#client.user);
-    if (changesAccess || ['team_changed', 'caught_up', 'restored'].includes(event)) this.refresh();
-  }
-
   /** @returns {Promise<void>} */
   async fetch() {
     const number = ++this.#fetches;

@@ -56,7 +56,6 @@ export class Homes {
   hear({ event, bot, problem, trigger, view }) {
     const client = this.#client;
     if (event === 'restored') this.#byBot.clear();
-    if (event === 'caught_up') this.refresh();
     if (event !== 'view' || bot !== this.shown) return;
     if (problem && !trigger && !view) client.notice((t) => t.forms.problem(client.people.inSentence(bot), problem));
     this.refresh();

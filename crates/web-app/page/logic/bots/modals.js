@@ -85,7 +85,7 @@ export class Modals {
       this.#refusal = event;
       this.#reportRefusal();
     }
-    if (event.event === 'view' || event.event === 'caught_up' || (event.event === 'interaction' && this.#all.length)) this.refresh();
+    if (event.event === 'view' || (event.event === 'interaction' && this.#all.length)) this.refresh();
   }
 
   /** The user has left the dialog, perhaps by a slip. So only a stack with nothing to lose is closed. @param {number} root */

@@ -116,6 +116,71 @@ fn a_press_brings_the_stored_value_and_can_replace_its_message() {
 }
 
 #[test]
+fn a_public_answer_follows_its_command_which_shows_once_and_notifies_nobody() {
+    let chat = Chat::start();
+    let mut socket = chat.connect();
+    chat.ask("run_command", &json!({ "channel": "ops", "name": "deploy", "text": "inconfundivel" }));
+    let command = socket.read();
+    socket.acknowledge(&command, &json!({ "response_type": "in_channel" }));
+    until("the command is shown", PATIENCE, || chat.texts("ops").pop());
+    for answer in
+        [json!({ "response_type": "in_channel" }), json!({ "response_type": "in_channel", "text": "Done" })]
+    {
+        assert_eq!(chat.respond(&command["payload"], &answer), 200);
+    }
+    assert_eq!(chat.texts("ops"), ["\u{2060}@ana `/deploy`", "Done"]);
+    let shown = chat.ask("messages", &json!({ "channel": "ops" }))["messages"][0].take();
+    assert_eq!(
+        [&shown["mentions"], &shown["layout"][0]["texts"][0]["mentions"]],
+        [&Value::Null, &json!(["ana"])]
+    );
+}
+
+#[test]
+fn a_message_has_one_shape_in_presses_in_answers_and_in_its_thread() {
+    let chat = Chat::start();
+    let posted = chat.slack("chat.postMessage", &json!({ "channel": "ops", "blocks": question("v7") }));
+    let thread = json!({ "channel": "ops", "ts": posted["ts"] });
+    let stored = || chat.slack("conversations.replies", &thread)["messages"][0].take();
+    assert_eq!(posted["message"], stored());
+
+    let root = chat.ask("messages", &json!({ "channel": "ops" }))["messages"][0]["index"].take();
+    chat.ask("publish", &json!({ "channel": "ops", "message": "on it", "reply_to": root }));
+    chat.ask("react", &json!({ "target": root, "emoji": "👍" }));
+    chat.ask("pin", &json!({ "target": root }));
+    let mut socket = chat.connect();
+    chat.ask("press", &json!({ "target": root, "action_id": "go" }));
+    let pressed = socket.payload()["message"].take();
+    assert_eq!([&pressed["reply_count"], &pressed["reactions"][0]["name"]], [&json!(1), &json!("+1")]);
+    assert_eq!(pressed, stored());
+
+    let updated =
+        chat.slack("chat.update", &json!({ "channel": "ops", "ts": posted["ts"], "blocks": question("v8") }));
+    assert_eq!(updated["message"], stored());
+    assert_eq!(socket.event()["message"], stored());
+}
+
+#[test]
+fn a_scheduled_message_is_listed_with_the_text_that_was_sent() {
+    let chat = Chat::start();
+    let ana = chat.slack("users.info", &json!({ "user": "ana" }))["user"]["id"].take();
+    let text = format!("*Standup* <@{}>", ana.as_str().unwrap());
+    let now: f64 = chat.slack("chat.postMessage", &json!({ "channel": "ops", "text": "now" }))["ts"]
+        .as_str()
+        .unwrap()
+        .parse()
+        .unwrap();
+    for blocks in [question("v7"), Value::Null] {
+        chat.slack(
+            "chat.scheduleMessage",
+            &json!({ "channel": "ops", "post_at": now + 3600.0, "text": text, "blocks": blocks }),
+        );
+    }
+    let listed = chat.slack("chat.scheduledMessages.list", &json!({}))["scheduled_messages"].take();
+    assert_eq!([&listed[0]["text"], &listed[1]["text"]], [text.as_str(); 2]);
+}
+
+#[test]
 fn an_event_stream_brings_commands_and_presses_among_its_records() {
     let chat = Chat::start();
     let plain = chat.bot.strip_prefix("xoxb-").unwrap();
