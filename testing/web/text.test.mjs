@@ -1,8 +1,27 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { catalogOf, findEmoji, inTone } from '../../crates/web-app/page/logic/emoji.js';
 import { rowsOf } from '../../crates/web-app/page/logic/rows.js';
-import { nearly, search, searchLoosely } from '../../crates/web-app/page/logic/text.js';
+import { complete, FIT, fold, NameQuery, nearly, search, searchLoosely } from '../../crates/web-app/page/logic/text.js';
+
+test('the page folds and finds names as the servidor does', () => {
+  const { folded, fits } = JSON.parse(readFileSync(new URL('names.json', import.meta.url), 'utf8'));
+  for (const [name, expected] of folded) assert.equal(fold(name), expected, name);
+  for (const [typed, name, expected] of fits) {
+    const query = new NameQuery(typed);
+    const fit = Math.min(query.fit(name), query.nearFit(name));
+    assert.equal(fit, expected ? FIT[expected[0].toLowerCase() + expected.slice(1)] : Infinity, `${typed} for ${name}`);
+  }
+});
+
+test('the best of several names counts, and a text field offers nothing that Enter should send', () => {
+  const people = [['mari', 'Mariana Souza'], ['bela', 'Anabela Souza'], ['ams', 'Ana Maria Souza'], ['ana.souza'], ['as', 'Ana Souza']];
+  const found = (find, typed) => find(people, typed, (names) => names).map(([user]) => user);
+  assert.deepEqual(found(search, 'ana souza'), ['as', 'ams', 'ana.souza', 'bela', 'mari']);
+  assert.deepEqual(found(complete, 'ana souza'), ['as', 'ams', 'ana.souza', 'bela']);
+  assert.deepEqual(['souza so', 'ana?', 'ana !'].flatMap((typed) => found(complete, typed)), []);
+});
 
 test('search ignores accents, and prefers beginnings', () => {
   const names = ['Maria João', 'Angela', 'joão', 'anjo'];
@@ -27,6 +46,7 @@ test('emoji are found by their Portuguese word, their code or their name, in any
     ['👍', 'thumbs up', 'people', ['+1', 'thumbsup'], ['👍🏻', '👍🏽']],
   ]);
   const find = (typed) => findEmoji(catalog, typed).map((item) => inTone(item, '🏽')).join('');
+  assert.equal(find('arrow heart'), '💘');
   assert.deepEqual(['CORACAO', ':heart:', 'joinha', '+1', 'arrow', 'nada'].map(find), ['❤️', '❤️💘', '👍🏽', '👍🏽', '💘', '']);
 });
 

@@ -2,7 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { splitAtChannels } from '../../crates/web-app/page/logic/channels.js';
 import { addressees, commandIn, correct, emote } from '../../crates/web-app/page/logic/commands.js';
-import { begunIn, complete, endsInDoubtfulEmoji } from '../../crates/web-app/page/logic/completion.js';
+import { begunIn, endsInDoubtfulEmoji } from '../../crates/web-app/page/logic/completion.js';
+import { complete } from '../../crates/web-app/page/logic/text.js';
 import { codeIn, readInvitation } from '../../crates/web-app/page/logic/invitation.js';
 import { callToAll, endsInBlock, flawOf, tidy, withoutControls } from '../../crates/web-app/page/logic/outgoing.js';
 import { withDisplayNames } from '../../crates/web-app/page/logic/tree.js';
@@ -87,7 +88,7 @@ test('a sign begins a word in every script, as it does for the chat', () => {
 test('words are completed from their beginning, and not in code or addresses', () => {
   assert.deepEqual(['@', 'hi @Tom B', '(#ge', 'a :+1', '`a` @b', 'a@b', 'C#', '`@a', `${FENCE}\n@a`, 'a:100', '@Tom ', '# '].map(begunIn),
     [['@', ''], ['@', 'Tom B'], ['#', 'ge'], [':', '+1'], ['@', 'b'], [], [], [], [], [], [], []]);
-  assert.deepEqual(complete(['Mariana', 'Dona Ana', 'Anabela', 'Ána', 'Ana'], 'ana', (name) => [name]), ['Ana', 'Anabela', 'Ána', 'Dona Ana']);
+  assert.deepEqual(complete(['Mariana', 'Dona Ana', 'Anabela', 'Ána', 'Ana'], 'ana', (name) => [name]), ['Ana', 'Ána', 'Anabela', 'Dona Ana']);
 });
 
 test('only a whole name of a channel that exists becomes a link', () => {

@@ -1,6 +1,4 @@
-//! Finds people and channels by a part of their names.
-//!
-//! The web app sorts the results again, and searches short lists by itself. So keep this in step with its `logic/text.js`.
+//! Pages the people and channels that a search by name has found.
 
 /// Returns up to `count` of the smallest items after the first `offset`, in order.
 pub(super) fn page_of<T: Ord>(mut items: Vec<T>, offset: usize, count: usize) -> impl Iterator<Item = T> {

@@ -1,6 +1,6 @@
 //! Tab completion.
 
-use papo_protocol::wire::names;
+use papo_protocol::name_search::{NameQuery, fold};
 
 use crate::command::{self, Command, LEVELS, NEVER, OLDER, Takes, command, is_blank, quoted, split_word};
 use crate::known::KnownNames;
@@ -77,30 +77,45 @@ pub(crate) fn listed(candidate: &str) -> String {
 }
 
 fn shortcodes(begun: &str) -> Vec<String> {
-    emoji::shortcodes(begun).into_iter().map(|shortcode| shortcode + " ").collect()
+    let fits = offered(begun.trim_matches(':'), emoji::shortcodes());
+    fits.into_iter().map(|shortcode| format!(":{shortcode}: ")).collect()
 }
 
 fn mentions(begun: &str, known: &KnownNames) -> Vec<String> {
     let crowds = CROWDS.map(|crowd| crowd.said());
-    let all = known.users.iter().chain(crowds).map(|user| format!("@{user} "));
-    let fits: Vec<_> = all.filter(|mention| names::key(mention).starts_with(&names::key(begun))).collect();
-    if fits.is_empty() { displayed(begun, known).map(|user| format!("@{user} ")).collect() } else { fits }
+    let mut fits = offered(begun.strip_prefix('@').unwrap_or(begun), known.users.iter().chain(crowds));
+    if fits.is_empty() {
+        fits.extend(displayed(begun, known));
+    }
+    fits.into_iter().map(|user| format!("@{user} ")).collect()
 }
 
 /// The accounts whose display names fit. They are offered only if no account's name does, so that they cannot take its place.
 fn displayed<'a>(begun: &str, known: &'a KnownNames) -> impl Iterator<Item = &'a str> {
-    known.display_names.beginning(begun.trim_start_matches('@')).into_iter()
+    known.display_names.fitting(begun.trim_start_matches(['@', '"', '\''])).into_iter()
 }
 
 fn levels(begun: &str) -> Vec<String> {
     fitting(begun, LEVELS.map(|(word, _)| word.said()))
 }
 
-/// The names that begin with `begun`, quoted if necessary.
+/// The names that begin with `begun`, or else those that have its words, the best first. So Tab still completes a unique beginning.
+fn offered<'a>(begun: &str, names: impl IntoIterator<Item = &'a str>) -> Vec<&'a str> {
+    let names: Vec<_> = names.into_iter().map(|name| (name, fold(name))).collect();
+    let (beginning, query) = (fold(begun), NameQuery::new(begun));
+    let fits: Vec<_> =
+        names.iter().filter(|(_, folded)| folded.starts_with(&beginning)).map(|(name, _)| *name).collect();
+    // A blank follows a name that is complete.
+    if !fits.is_empty() || begun.ends_with(is_blank) {
+        return fits;
+    }
+    query.completions(names)
+}
+
+/// The names that are [`offered`], quoted if necessary.
 fn fitting<'a>(begun: &str, names: impl IntoIterator<Item = &'a str>) -> Vec<String> {
-    let wanted = names::key(begun.trim_start_matches(['"', '\'']));
-    let fits = names.into_iter().filter(|name| names::key(name).starts_with(&wanted));
-    fits.map(|name| format!("{} ", quoted(name))).collect()
+    let fits = offered(begun.trim_start_matches(['"', '\'']), names);
+    fits.into_iter().map(|name| format!("{} ", quoted(name))).collect()
 }
 
 /// Like [`fitting`], but keeps the sign that people type before a name.
@@ -209,6 +224,20 @@ mod tests {
     fn names_with_spaces_are_completed_in_quotes() {
         assert_eq!(complete("msg a").1, ["ana ", "\"Ana Maria\" "]);
         assert_eq!(complete("msg \"ana m"), (4, vec!["\"Ana Maria\" ".to_owned()]));
+    }
+
+    #[test]
+    fn a_name_is_completed_by_any_of_its_words_unless_another_begins_so() {
+        let mut known = known();
+        ["Łukasz Nowak", "Mário"].iter().for_each(|user| known.users.insert(user));
+        known.channels.insert("time-vendas");
+        let complete = |line| super::complete(line, &known, true).1;
+        assert_eq!(complete("oi @luk"), ["@Łukasz Nowak "]);
+        assert_eq!(complete("/msg nowak luk"), ["\"Łukasz Nowak\" "]);
+        assert_eq!(complete("/entrar #ven"), ["#time-vendas "]);
+        assert_eq!(complete("oi @mari"), ["@Mário "]);
+        assert_eq!(complete("oi @maria"), ["@Ana Maria "]);
+        assert_eq!(complete("oi :check_white"), [":white_check_mark: "]);
     }
 
     #[test]

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use papo_client::query::Person;
+use papo_protocol::name_search::{NameQuery, fold};
 use papo_protocol::wire::names;
 
 /// Display names, by the names of their accounts.
@@ -25,10 +26,8 @@ impl DisplayNames {
         self.0.iter().filter(|(_, name)| names::key(name) == key).map(|(user, _)| user.as_str()).collect()
     }
 
-    /// The accounts whose display name has a word that begins like this.
-    pub(crate) fn beginning(&self, begun: &str) -> Vec<&str> {
-        let begun = format!(" {}", names::key(begun));
-        let fits = |name: &str| format!(" {}", names::key(name)).contains(&begun);
-        self.0.iter().filter(|(_, name)| fits(name)).map(|(user, _)| user.as_str()).collect()
+    /// The accounts whose display name has words that begin like these, the best first.
+    pub(crate) fn fitting(&self, begun: &str) -> Vec<&str> {
+        NameQuery::new(begun).completions(self.0.iter().map(|(user, name)| (user.as_str(), fold(name))))
     }
 }

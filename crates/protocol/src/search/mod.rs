@@ -8,4 +8,5 @@ mod words;
 
 pub use excerpt::Excerpt;
 pub use phrase::{Phrase, PhraseWord, highlighted_spans};
-pub use words::{Word, Words};
+pub(crate) use words::is_separator;
+pub use words::{Word, Words, fold};

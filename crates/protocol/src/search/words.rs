@@ -101,8 +101,7 @@ enum Class {
 impl Words {
     /// Splits a text.
     pub fn of(text: &str) -> Self {
-        let (folded, bounds) = (String::with_capacity(text.len()), Vec::with_capacity(text.len() / 4));
-        let mut words = Self { folded, bounds, open: None };
+        let mut words = Self::with_room_for(text);
         let mut shortcode_end = 0;
         for (at, c) in text.char_indices() {
             if at < shortcode_end {
@@ -123,6 +122,18 @@ impl Words {
         words
     }
 
+    /// Splits a text in which a `:shortcode:` is no emoji.
+    pub(crate) fn as_written(text: &str) -> Self {
+        let mut words = Self::with_room_for(text);
+        text.char_indices().for_each(|(at, c)| words.fold(c, at..at + c.len_utf8()));
+        words
+    }
+
+    fn with_room_for(text: &str) -> Self {
+        let (folded, bounds) = (String::with_capacity(text.len()), Vec::with_capacity(text.len() / 4));
+        Self { folded, bounds, open: None }
+    }
+
     /// The word at this position.
     pub fn get(&self, position: usize) -> Option<Word<'_>> {
         let Bounds { folded, span, is_joined } = self.bounds.get(position)?.clone();
@@ -130,7 +141,7 @@ impl Words {
     }
 
     /// The folded forms of all words, with nothing between them.
-    pub(super) fn folded(&self) -> &str {
+    pub(crate) fn folded(&self) -> &str {
         &self.folded
     }
 
@@ -140,15 +151,7 @@ impl Words {
     }
 
     fn fold(&mut self, c: char, span: Range<usize>) {
-        if c.is_ascii() {
-            self.push(c.to_ascii_lowercase(), class(c), span);
-        } else if stands_alone(c) {
-            self.push(c, Class::Single, span);
-        } else {
-            for c in std::iter::once(c).nfkd().default_case_fold().flat_map(without_stroke) {
-                self.push(c, class(c), span.clone());
-            }
-        }
+        fold_character(c, |c, class| self.push(c, class, span.clone()));
     }
 
     fn push(&mut self, c: char, class: Class, span: Range<usize>) {
@@ -166,6 +169,35 @@ impl Words {
                 self.open = Some(class);
             }
             _ => self.open = None,
+        }
+    }
+}
+
+/// Folds the letters of a text as those of its [`Words`] are, and keeps the spaces and signs between them.
+pub fn fold(text: &str) -> String {
+    if text.is_ascii() {
+        return text.to_ascii_lowercase();
+    }
+    let mut folded = String::with_capacity(text.len());
+    for c in text.chars() {
+        fold_character(c, |c, class| folded.extend((class != Class::Ignored).then_some(c)));
+    }
+    folded
+}
+
+/// Whether a character of a [folded](fold) text is a space or a sign, and so belongs to no word.
+pub(crate) fn is_separator(c: char) -> bool {
+    class(c) == Class::Separator && !stands_alone(c)
+}
+
+fn fold_character(c: char, mut push: impl FnMut(char, Class)) {
+    if c.is_ascii() {
+        push(c.to_ascii_lowercase(), class(c));
+    } else if stands_alone(c) {
+        push(c, Class::Single);
+    } else {
+        for c in std::iter::once(c).nfkd().default_case_fold().flat_map(without_stroke) {
+            push(c, class(c));
         }
     }
 }

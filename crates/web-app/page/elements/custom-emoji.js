@@ -91,7 +91,7 @@ class EmojiList extends View {
     const { emoji: { all, version }, people } = this.client;
     const typed = this.#filter.value.replaceAll(':', '');
     if (this.#found.version !== version || this.#found.typed !== typed) {
-      const emoji = search([...all].reverse(), typed, ({ name, user }) => `${name} ${user ? people.label(user) : ''}`);
+      const emoji = search([...all].reverse(), typed, ({ name, user }) => [name, user && people.label(user)]);
       this.#found = { version, typed, emoji };
     }
     const found = this.#found.emoji;

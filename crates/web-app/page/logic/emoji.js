@@ -1,5 +1,5 @@
 import { MEANINGS } from './emoji-meanings.js';
-import { fold } from './text.js';
+import { fold, NameQuery } from './text.js';
 
 /** A custom one has a `file`, and `emoji` is its `:name:`. @typedef {{emoji: string, name: string, group: string, codes: string[], tones: string[], word?: string, file?: string}} Emoji */
 
@@ -29,29 +29,28 @@ const USUAL = new Map([...new Set([...MEANINGS.keys(), ...COMMON])].map((emoji, 
 /** A hyphen at the start belongs to `-1`. @param {string} name */
 const spaced = (name) => fold(name).replace(/(?!^)[\s_:-]+/g, ' ');
 
-/** Folding all names again would delay every key. @type {WeakMap<Emoji, string>} */
+/** Folding all names again would delay every key. @type {WeakMap<Emoji, string[]>} */
 const folded = new WeakMap();
 
-/** All that finds an emoji, each on a line of its own. @param {Emoji} item @returns {string} */
+/** All that finds an emoji. @param {Emoji} item @returns {string[]} */
 function namesOf(item) {
   const { emoji, word = emoji, codes, name } = item;
-  const names = folded.get(item) ?? `\n${[...MEANINGS.get(emoji) ?? [], word, ...codes, name, emoji].map(spaced).join('\n')}\n`;
+  const names = folded.get(item) ?? [...MEANINGS.get(emoji) ?? [], word, ...codes, name, emoji].map(spaced);
   folded.set(item, names);
   return names;
 }
 
 /**
- * Searches by meaning, shortcode or name. Exact matches come first, then beginnings of names, beginnings of words, and other parts.
+ * Searches by meaning, shortcode or name. The best matches come first, and among those the most usual emoji.
  * @param {Emoji[]} catalog @param {string} typed @returns {Emoji[]}
  */
 export function findEmoji(catalog, typed) {
   const code = typed.replace(/::skin-tone.*|:|(?<=.)\p{Emoji_Modifier}/gu, '').trim();
-  const wanted = spaced(code);
+  const query = new NameQuery(spaced(code));
   const rankOf = (/** @type {Emoji} */ item) => {
     // A team's own emoji, and a whole `:code:`, are meant literally.
-    if (item.file ? item.name === code : typed.endsWith(':') && item.codes.includes(code)) return 0;
-    const names = namesOf(item);
-    return [`\n${wanted}\n`, `\n${wanted}`, ` ${wanted}`, wanted].findIndex((part) => names.includes(part)) + 1 || Infinity;
+    if (item.file ? item.name === code : typed.endsWith(':') && item.codes.includes(code)) return -1;
+    return query.fitOfFolded(namesOf(item));
   };
   const found = catalog.map((item) => ({ item, rank: rankOf(item), place: USUAL.get(item.emoji) ?? USUAL.size })).filter(({ rank }) => rank < Infinity);
   return found.sort((a, b) => a.rank - b.rank || a.place - b.place).map(({ item }) => item);

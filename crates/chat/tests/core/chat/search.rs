@@ -179,6 +179,8 @@ fn filters_name_people_and_conversations_in_both_languages() {
         ("from:Caio Souza plano", vec![of_caio]),
         ("from:@Caio Souza", vec![of_caio]),
         ("from:souza", vec![of_caio]),
+        ("from:Souza Caio plano", vec![of_caio]),
+        ("from:\"lima jose\"", vec![of_jose]),
         ("sender: José Lima channel: geral", vec![of_jose]),
         ("from:caio lima", vec![]),
         ("in:Reunião Secreta plano", vec![secret]),
@@ -193,6 +195,7 @@ fn filters_name_people_and_conversations_in_both_languages() {
         ("in:ana in:cofre", vec![private, secret]),
         ("in:me", vec![note]),
         ("in:#reuniao-secreta", vec![secret]),
+        ("in:secreta reunião plano", vec![secret]),
     ] {
         assert_eq!(hits(&mut chat, "bia", query), expected, "{query}");
     }

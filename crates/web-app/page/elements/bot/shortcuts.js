@@ -1,6 +1,6 @@
 /** The ways to the apps and their shortcuts. */
 import { h, icon } from '../../dom.js';
-import { complete } from '../../logic/completion.js';
+import { complete } from '../../logic/text.js';
 import { go } from '../../navigation.js';
 import { menuItem } from '../../parts/menu.js';
 import { row } from '../../parts/row.js';

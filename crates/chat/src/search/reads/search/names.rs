@@ -2,6 +2,7 @@
 
 use papo_protocol::ConversationId;
 use papo_protocol::log::{Index, Name};
+use papo_protocol::name_search::NameQuery;
 use papo_protocol::search::Words;
 
 use crate::search::syntax::{Filter, Key, Term};
@@ -50,7 +51,25 @@ impl Directory<'_> {
             it.ids.sort_unstable();
             (named[it.at].people, named[it.at].further_terms) = (it.ids, it.further_terms);
         }
+        // This comes last, so that `in:ana` means Ana even if there is a #ana-birthday.
+        let is_open = |it: &Wanted<'_>| {
+            may_be_channel(it) && named[it.at].channels.is_empty() && named[it.at].people.is_empty()
+        };
+        let mut open: Vec<_> = filters().filter(is_open).collect();
+        compare(open.iter_mut().collect(), self.channel_names(), Wanted::offer_by_words);
+        for it in open {
+            (named[it.at].channels, named[it.at].further_terms) = (it.ids, it.further_terms);
+        }
         named
+    }
+
+    fn channel_names(&self) -> impl Iterator<Item = (Index, &str)> {
+        let channels = &self.chat.channels;
+        self.readable().flat_map(move |channel| {
+            let names =
+                [channels.channel_names().display(channel)].into_iter().chain(channels.title(channel));
+            names.map(move |name| (channel, name))
+        })
     }
 
     /// Finds the channel with the name, or else those whose names differ only in accents and punctuation. The shortest name
@@ -62,12 +81,7 @@ impl Directory<'_> {
         for it in &mut wanted {
             it.ids.extend(chat.channels.channel_names().find(&exactly(it.filter.value)).filter(is_open));
         }
-        let names = self.readable().flat_map(move |channel| {
-            let names = [chat.channels.channel_names().display(channel)]
-                .into_iter()
-                .chain(chat.channels.title(channel));
-            names.map(move |name| (channel, name))
-        });
+        let names = self.channel_names();
         compare(wanted.iter_mut().filter(|it| it.ids.is_empty()).collect(), names, |it, channel, name| {
             if let Some(further) =
                 it.readings.iter().position(|typed| Fit::of(name, typed) == Some(Fit::Whole))
@@ -110,9 +124,8 @@ impl Directory<'_> {
             });
         let open = wanted.iter_mut().filter(|it| it.ids.is_empty() || it.readings.len() > 1);
         compare(open.collect(), names, |it, user, name| {
-            let longest = it.readings.iter().map_while(|typed| Fit::of(name, typed)).enumerate().last();
-            if let Some((further, fit)) = longest.filter(|_| it.only.is_none_or(|only| only == user)) {
-                it.offer(user, further, (further, fit));
+            if it.only.is_none_or(|only| only == user) {
+                it.offer_by_words(user, name);
             }
         });
         wanted
@@ -125,7 +138,7 @@ struct Wanted<'q> {
     at: usize,
     filter: Filter<'q>,
     /// Its value alone, then with the next word, and so on.
-    readings: Vec<Words>,
+    readings: Vec<Reading>,
     /// The account that `@name` is, whatever follows.
     only: Option<Index>,
     ids: Vec<Index>,
@@ -140,7 +153,7 @@ impl<'q> Wanted<'q> {
             .filter(|it| matches!(it.key, Key::From | Key::In | Key::With | Key::To | Key::Mentions))?;
         let words = [vec![filter.value], terms[at].continuation(&terms[at + 1..])].concat();
         let readings =
-            (0..words.len().min(MAX_FURTHER_TERMS + 1)).map(|last| Words::of(&words[..=last].join(" ")));
+            (0..words.len().min(MAX_FURTHER_TERMS + 1)).map(|last| Reading::of(&words[..=last].join(" ")));
         Some(Self {
             at,
             filter,
@@ -152,6 +165,14 @@ impl<'q> Wanted<'q> {
         })
     }
 
+    /// Offers a name for as many of the typed words as it has.
+    fn offer_by_words(&mut self, id: Index, name: &Words) {
+        let longest = self.readings.iter().map_while(|typed| Fit::of(name, typed)).enumerate().last();
+        if let Some((further, fit)) = longest {
+            self.offer(id, further, (further, fit));
+        }
+    }
+
     fn offer(&mut self, id: Index, further_terms: usize, rank: (usize, Fit)) {
         if Some(rank) > self.rank {
             (self.ids, self.further_terms, self.rank) = (vec![id], further_terms, Some(rank));
@@ -161,9 +182,23 @@ impl<'q> Wanted<'q> {
     }
 }
 
+/// Some typed words that may be a name.
+struct Reading {
+    words: Words,
+    query: NameQuery,
+}
+
+impl Reading {
+    fn of(typed: &str) -> Self {
+        Self { words: Words::of(typed), query: NameQuery::new(typed) }
+    }
+}
+
 /// How well a name has the typed words, from worst to best.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Fit {
+    /// In another order.
+    Reordered,
     /// Anywhere, in their order.
     Within,
     Beginning,
@@ -172,7 +207,11 @@ enum Fit {
 }
 
 impl Fit {
-    fn of(name: &Words, typed: &Words) -> Option<Self> {
+    fn of(name: &Words, typed: &Reading) -> Option<Self> {
+        Self::in_order(name, &typed.words).or_else(|| typed.query.is_among(name).then_some(Self::Reordered))
+    }
+
+    fn in_order(name: &Words, typed: &Words) -> Option<Self> {
         let (mut words, mut skipped) = (name.iter(), 0);
         for typed in typed.iter() {
             skipped += words.position(|word| word.folded == typed.folded)?;
@@ -197,7 +236,9 @@ fn compare<'q, 'n>(
     for (id, name) in names {
         let mut words = None;
         for it in &mut wanted {
-            let Some(first) = it.readings[0].get(0).map(|word| word.folded.as_bytes()) else { continue };
+            let Some(first) = it.readings[0].words.get(0).map(|word| word.folded.as_bytes()) else {
+                continue;
+            };
             // Spares folding nearly all names without accents.
             if !name.is_ascii()
                 || name.as_bytes().windows(first.len()).any(|it| it.eq_ignore_ascii_case(first))
