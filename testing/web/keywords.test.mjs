@@ -14,11 +14,20 @@ async function open(preferences) {
   return session;
 }
 
-test('the page finds keywords where the servidor does', () => {
-  for (const [keyword, text, expected] of JSON.parse(readFileSync(new URL('keywords.json', import.meta.url), 'utf8'))) {
-    assert.deepEqual(new Keywords([keyword]).foundIn(text), expected ? [keyword] : [], `${keyword} in ${text}`);
+test('the page finds keywords where the servidor does', async () => {
+  const { emoji } = (await Session.open()).client;
+  emoji.fileOf = (code) => (code === ':deploy-parrot:' ? 'picture' : undefined);
+  const client = { emoji, people: new Map([['bot', { user: 'bot', display_name: 'Release Helper' }]]) };
+  for (const [keyword, text, expected, tree] of JSON.parse(readFileSync(new URL('keywords.json', import.meta.url), 'utf8'))) {
+    assert.deepEqual(new Keywords([keyword]).foundIn({ text, tree }, client), expected ? [keyword] : [], `${keyword} in ${text}`);
   }
-  assert.deepEqual(new Keywords(['big', 'launch', 'big launch']).matchesIn('A Big  launch'), [{ keyword: 'big launch', start: 2, end: 13 }]);
+  assert.deepEqual(new Keywords(['release', 'now']).foundIn({ text: '@Release Helper now', mentions: ['bot'] }, client), ['now']);
+});
+
+test('a highlight covers the longest keyword as it was written', () => {
+  const text = 'A Big  launch 🎉 at the cafe\u0301 Weiß';
+  const matches = new Keywords(['big', 'launch', 'big launch', 'cafe', 'weiss']).matchesIn({ text });
+  assert.deepEqual(matches.map(({ start, end }) => text.slice(start, end)), ['Big  launch', 'cafe\u0301', 'Weiß']);
 });
 
 test('a keyword notifies once the counts have marked it, unless its channel is muted', async () => {

@@ -1,9 +1,11 @@
 /** Lists that continue, and the formatting that a field shows. */
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { breakLine, nestItem, withoutEmptyItem } from '../../crates/web-app/page/logic/lists.js';
 import { styledLines } from '../../crates/web-app/page/logic/markup/styled-lines.js';
 import { mentionableNames } from '../../crates/web-app/page/logic/mentions.js';
+import { sentFormats, shownFormats } from './markup.mjs';
 import { randomTexts } from './random-texts.mjs';
 
 /** Each case is a text with a bar for its cursor, and what it becomes, if anything. @param {Function} change @param {string[][]} cases */
@@ -69,4 +71,10 @@ test('a first name that two people have is no mention', () => {
   const people = { active: () => [{ user: 'Ana Lima' }, { user: 'as', display_name: 'Ana Sá' }, { user: 'Bia Reis' }] };
   const names = mentionableNames({ people, handles: { all: [{ handle: 'Ops' }] } });
   assert.deepEqual([...names].sort(), ['ana lima', 'ana sá', 'as', 'bia', 'bia reis', 'ops']);
+});
+
+test('a draft is formatted as its message will be', () => {
+  for (const [text, tree] of JSON.parse(readFileSync(new URL('markup.json', import.meta.url), 'utf8'))) {
+    assert.deepEqual(shownFormats(text), sentFormats(tree), text);
+  }
 });

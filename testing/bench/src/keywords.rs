@@ -66,7 +66,8 @@ pub(crate) fn measure(bench: &Bench) -> Result<Keywords, Failure> {
     Ok(Keywords {
         people,
         clients,
-        matching: texts.iter().filter(|text| index.matches(text)).count() as f64 / TEXTS as f64,
+        matching: texts.iter().filter(|text| index.matches(text, |_| false, |_| false)).count() as f64
+            / TEXTS as f64,
         ratio: Spread::of_ratios(&with, &without, |rate| *rate).expect("there is a round"),
         rate: Spread::of(without),
     })

@@ -43,6 +43,10 @@ test('keywords call like mentions, and channels follow a default', async (contex
 
   await go(page, `#/c/${channel}`);
   await page.waitForSelector('article.calls mark.keyword');
+  await mate.ask('publish', { channel, message: 'Projeto **Ipê**: [outage report](https://example.org/outage), www.example.org/outage' });
+  await eventually(async () => {
+    assert.deepEqual(await page.locator('article:has-text("outage report") mark.keyword').allTextContents(), ['Projeto ', 'Ipê', 'outage']);
+  });
   await page.click('[name=notifications]');
   await page.waitForSelector('[name=level][value=default]:checked');
   await page.check('[name=level][value=mentions]');

@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::TIME;
+use papo_protocol::Operation;
 use papo_protocol::clock::timestamp;
 use papo_protocol::log::Index;
 use papo_protocol::wire::check::{self, Origin};
-use papo_protocol::{KeywordIndex, Operation};
 use serde_json::{Value, json};
 
 use crate::servidor::ask;
@@ -52,17 +52,42 @@ fn mentions(chat: &mut MemoryChat, user: &str) -> Vec<Index> {
     calls.map(|listed| listed["at"].as_u64().unwrap()).collect()
 }
 
+/// Adds the member `deploy-bot`, who is shown as Release Helper, and the emoji `:deploy-parrot:`.
+fn add_namesakes(chat: &mut MemoryChat) {
+    chat.must("deploy-bot", "login", json!({"hash": "$argon2id$"}));
+    chat.must("deploy-bot", "join", json!({"channel": "geral"}));
+    ask(chat, "deploy-bot", "profile", json!({"display_name": "Release Helper"})).unwrap();
+    let file = chat.upload("ana", "parrot.gif", b"GIF", true).unwrap();
+    chat.must("ana", "add_emoji", json!({"name": "deploy-parrot", "file": file}));
+}
+
+/// The page is tested with the same cases. It cannot parse a text, so a case with any markup also has its tree.
 #[test]
-fn a_keyword_matches_whole_words_however_they_are_written() {
-    // The page's highlights are tested with the same cases.
-    let cases: Vec<(String, String, bool)> =
+fn a_keyword_matches_the_whole_words_that_a_reader_sees() {
+    let chat = &mut team("nada");
+    add_namesakes(chat);
+    let cases: Vec<Value> =
         serde_json::from_str(include_str!("../../../../testing/web/keywords.json")).unwrap();
-    for (keyword, text, expected) in cases {
-        assert_eq!(
-            KeywordIndex::of(std::slice::from_ref(&keyword)).matches(&text),
-            expected,
-            "{keyword} in {text}"
-        );
+    for case in cases {
+        let (keyword, text) = (case[0].as_str().unwrap(), case[1].as_str().unwrap());
+        let tree = papo_markup::parse(text, |name| Some(name.to_lowercase()).filter(|it| it == "deploy-bot"));
+        let plain = json!([{"type": "paragraph", "children": [text]}]);
+        assert_eq!(&json!(tree), case.get(3).unwrap_or(&plain));
+        set(chat, "bia", &[keyword]);
+        let message = say(chat, text, None);
+        assert_eq!(case[2], mentions(chat, "bia").first() == Some(&message), "{keyword} in {text}");
+    }
+}
+
+#[test]
+fn an_edit_calls_when_a_mention_becomes_a_word() {
+    for (keyword, mention) in [("deploy", "@deploy-bot"), ("release", "@Release Helper")] {
+        let chat = &mut team(keyword);
+        add_namesakes(chat);
+        let target = say(chat, mention, None);
+        assert_eq!(mentions(chat, "bia"), NONE);
+        let edited = edit(chat, target, &mention[1..]);
+        assert_eq!(mentions(chat, "bia"), [edited]);
     }
 }
 
@@ -181,10 +206,10 @@ fn a_shared_keyword_calls_a_thousand_members() {
 #[test]
 fn keywords_are_tidied_and_bad_ones_are_refused_with_their_reason() {
     let chat = &mut team("deploy");
-    set(chat, "bia", &[" Big \n launch ", "big LAUNCH", "C", "C++"]);
+    set(chat, "bia", &[" Big \n launch ", "big LAUNCH", "C", "C++", ":fire:", "🔥"]);
     assert_eq!(
         chat.ask("bia", "full_preferences", json!({})).unwrap()["keywords"],
-        json!(["Big launch", "C", "C++"])
+        json!(["Big launch", "C", "C++", "🔥"])
     );
     for (keywords, reason) in [
         (json!(vec!["a"; 51]), "up to 50 keywords"),

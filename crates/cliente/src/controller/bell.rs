@@ -107,8 +107,16 @@ impl<C: Chat> Controller<C> {
             Some(level) => level == NotifyLevel::All,
             None => is_private,
         };
+        // Only the servidor knows whether a keyword is a part of a mention or of a custom emoji.
+        let has_keyword = [true, false].map(|are_symbols| {
+            record.text().is_some_and(|text| bell.keywords.matches(text, |_| are_symbols, |_| are_symbols))
+        });
         let is_wanted = match record.thread() {
-            _ if record.text().is_some_and(|text| bell.keywords.matches(text)) => true,
+            _ if has_keyword == [true, true] => true,
+            _ if has_keyword.contains(&true) && !is_mentioned && !wants_all => {
+                self.ask(Pending::Bell(record.index));
+                return false;
+            }
             None if may_have_handle && !is_mentioned && !wants_all => {
                 self.ask(Pending::Bell(record.index));
                 return false;

@@ -3,6 +3,7 @@
 mod emoji;
 mod fuzz;
 mod layout;
+mod log_lines;
 mod mentions;
 mod tree;
 mod write;

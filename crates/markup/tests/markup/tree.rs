@@ -158,3 +158,13 @@ fn the_tree_is_json() {
         ])
     );
 }
+
+#[test]
+fn the_examples_for_the_drafts_of_the_web_app_have_the_right_trees() {
+    let examples: Vec<(String, serde_json::Value)> =
+        serde_json::from_str(include_str!("../../../../testing/web/markup.json")).unwrap();
+    for (text, tree) in examples {
+        let find = |name: &str| Some(name.to_lowercase()).filter(|name| ["qa", "qa qu"].contains(&&**name));
+        assert_eq!(json!(parse(&text, find)), tree, "{text}");
+    }
+}

@@ -178,7 +178,7 @@ export class ListPage extends View {
   #reasonsOf({ entry, listing: { call } }) {
     if (!call || call === 'private') return [];
     const { handles, preferences } = this.client;
-    const keywords = call === 'mention' && !handles.callsUser(entry.mentions) ? preferences.keywords.foundIn(entry.text) : [];
+    const keywords = call === 'mention' && !handles.callsUser(entry.mentions) ? preferences.keywords.foundIn(entry, this.client) : [];
     return keywords.length ? keywords.map((keyword) => `“${isolate(keyword)}”`) : [t.activity.calls[call]];
   }
 

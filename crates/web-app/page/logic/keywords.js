@@ -1,34 +1,42 @@
-/** Finds the user's keywords in a text, to highlight them. Whether a message calls the user is for the servidor's counts to say. */
+/**
+ * Finds the user's keywords in a message, to highlight them. Whether a message calls the user is for the servidor's counts to say.
+ * This repeats `crates/protocol/src/preferences/keywords`, and both are tested against `testing/web/keywords.json`.
+ */
+import { passagesOf } from './passages.js';
+import { withDisplayNames } from './tree.js';
+import { foldLetters, WORD } from './words.js';
 
-/** A word or a sign, its form without case and accents, and whether a space precedes it. @typedef {{key: string, start: number, end: number, isSpaced: boolean}} Token */
+/** A word or a sign in its folded form, where it is in the text, and whether a space precedes it. @typedef {{key: string, start: number, end: number, isSpaced: boolean}} Token */
 /** @typedef {{keyword: string, start: number, end: number}} Match */
+/** @typedef {{text?: string | null, tree?: import('./entry.js').TextNode[], mentions?: string[]}} Message */
 
 export const MOST_KEYWORDS = 50;
 export const LONGEST_KEYWORD = 50;
 
-/** The characters that are words by themselves: symbols, and those of scripts without spaces. */
-const SINGLE = String.raw`[\p{So}\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}ー\p{sc=Hangul}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}]`;
-const MARKS = String.raw`[\p{M}\p{Emoji_Modifier}]*`;
-/** An address, a word or a sign. Markdown's marks and the hyphen count as spaces. */
-const TOKEN = new RegExp(String.raw`[a-zA-Z]*://[!-(*-~]*|${SINGLE}${MARKS}|(?:(?!${SINGLE})[\p{L}\p{N}]${MARKS})+|[^\s*_~\x60-]`, 'gu');
-/** Accents, the vowel signs of Hebrew and Arabic, variation selectors and skin tones. */
-const IGNORED = /(?=\p{M})[\u0300-\u06ff]|\p{Variation_Selector}|\p{Emoji_Modifier}/gu;
-/** What people type for the characters that Unicode does not decompose. @type {Record<string, string>} */
-const TYPED = { ß: 'ss', ς: 'σ', æ: 'ae', œ: 'oe', đ: 'd', ħ: 'h', ı: 'i', ł: 'l', ø: 'o', '’': '\'' };
+/** A word or a sign. Markdown's marks and the hyphen count as spaces, also after the backslash that other Markdown puts before them. */
+const TOKEN = new RegExp(String.raw`${WORD}|(?!\\?[*_~\x60-])\S`, 'gu');
 /** What makes `C++` or `C#` of a `C` before it. */
 const GOES_ON = /^(?:\+\+|#(?!\d))(?![+#])/;
 
-/** @param {string} word @returns {string} */
-const keyOf = (word) => word.normalize('NFKD').toLowerCase().replace(IGNORED, '').replace(/[^ -~]/g, (letter) => TYPED[letter] ?? letter);
-
 /** @param {string} text @returns {Token[]} */
 function tokensOf(text) {
-  /** @type {Token[]} */
-  const tokens = [];
-  for (const { 0: word, index: start } of text.matchAll(TOKEN)) {
-    tokens.push({ key: keyOf(word), start, end: start + word.length, isSpaced: start !== tokens.at(-1)?.end });
+  let folded = '';
+  /** For each unit of the folded text, the characters that it comes from. @type {{start: number, end: number}[]} */
+  const origins = [];
+  let end = 0;
+  for (const character of text) {
+    const letters = character === '\u200b' ? '' : foldLetters(character).replace('’', '\'');
+    const origin = { start: end, end: (end += character.length) };
+    // An accent belongs to the letter before it.
+    if (!letters && origins.length) origins[origins.length - 1].end = end;
+    folded += letters;
+    while (origins.length < folded.length) origins.push(origin);
   }
-  return tokens;
+  return [...folded.matchAll(TOKEN)].map(({ 0: key, index }, position, all) => {
+    const before = all[position - 1];
+    const isSpaced = !before || before.index + before[0].length < index;
+    return { key, start: origins[index].start, end: origins[index + key.length - 1].end, isSpaced };
+  });
 }
 
 /** The keywords in what the user has typed or pasted. @param {string} typed @returns {string[]} */
@@ -52,25 +60,28 @@ export class Keywords {
     this.#phrases = all.map((keyword) => ({ keyword, tokens: tokensOf(keyword) })).sort((a, b) => b.tokens.length - a.tokens.length);
   }
 
-  /** The keywords that a text has, each once. @param {string | null} [text] @returns {string[]} */
-  foundIn(text) {
-    return [...new Set(this.matchesIn(text ?? '').map(({ keyword }) => keyword))];
+  /** The keywords that a message has, each once. @param {Message} message @param {Pick<import('./client.js').Client, 'people' | 'emoji'>} client @returns {string[]} */
+  foundIn({ text, tree = [text ?? ''], mentions = [] }, { people, emoji }) {
+    if (!this.all.length) return [];
+    const called = mentions.flatMap((user) => people.get(user) ?? []);
+    const passages = passagesOf(withDisplayNames(tree, called), (words) => emoji.split(words));
+    return [...new Set(passages.flatMap((passage) => this.matchesIn(passage)).map(({ keyword }) => keyword))];
   }
 
-  /** @param {string} text @returns {Match[]} in order, and without overlaps */
-  matchesIn(text) {
+  /** A symbol matches only as a whole. @param {import('./passages.js').Passage} passage @returns {Match[]} in order, and without overlaps */
+  matchesIn({ text, isSymbol }) {
     /** @type {Match[]} */
     const matches = [];
-    const words = this.all.length ? tokensOf(text) : [];
-    for (const [position, { key, start }] of words.entries()) {
+    const words = tokensOf(text);
+    for (const [position, { key, start, isSpaced }] of words.entries()) {
       // `.NET` is not in `example.net`.
-      if (key === '.' && /[a-z\d]/i.test(text.charAt(start - 1))) continue;
+      if (key === '.' && !isSpaced && /[a-z\d]$/.test(words[position - 1].key)) continue;
       for (const { keyword, tokens } of this.#phrases) {
-        if (tokens[0]?.key !== key || start < (matches.at(-1)?.end ?? 0)) continue;
+        if (tokens[0]?.key !== key || start < (matches.at(-1)?.end ?? 0) || (isSymbol && tokens.length < words.length)) continue;
         const written = words.slice(position, position + tokens.length);
         const isSame = tokens.every((token, at) => token.key === written[at]?.key && (at === 0 || token.isSpaced === written[at].isSpaced));
         const { end } = written[written.length - 1];
-        if (isSame && !GOES_ON.test(text.slice(end))) matches.push({ keyword, start, end });
+        if (isSame && !GOES_ON.test(foldLetters(text.slice(end, end + 3)))) matches.push({ keyword, start, end });
       }
     }
     return matches;

@@ -75,7 +75,7 @@ export class Notifier {
   /** Considers a message that the user has not seen. @param {ChatEvent} message @returns {void} */
   add(message) {
     const { store, preferences, user } = this.#client;
-    const hasKeyword = preferences.keywords.foundIn(message.text).length > 0;
+    const hasKeyword = preferences.keywords.foundIn(message, this.#client).length > 0;
     if (hasKeyword && preferences.calls(store.get(store.idOf(message) ?? ''), { ...message, mentions: [user] })) {
       this.#deadlines.set(message, Date.now() + MARK_DELAY);
     }

@@ -58,8 +58,7 @@ export class Preferences {
   /** @param {ChatEvent} event @returns {void} */
   hear({ event }) {
     if (event === 'offline' || event === 'lost') this.isCurrent = false;
-    const isFirstContact = event === 'connected' && !this.#client.connection.isReturning;
-    if (event === 'caught_up' || isFirstContact || event === 'restored' || event === 'preferences_changed') this.refresh();
+    if (event === 'connected' && !this.#client.connection.isReturning) this.refresh();
   }
 
   /** Fetches the preferences soon. @returns {void} */
@@ -119,14 +118,15 @@ export class Preferences {
    * Whether a message notifies the user, by the same rules as the servidor's pushes.
    * @param {Conversation} conversation @param {ChatEvent} message @returns {boolean}
    */
-  calls(conversation, { index, from, text, mentions, mentions_all, reply_to, also_to_channel }) {
+  calls(conversation, { index, from, text, tree, mentions, mentions_all, reply_to, also_to_channel }) {
     const { user, handles } = this.#client;
     const level = this.levelOf(conversation);
     if (level === 'none' || this.isPaused) return false;
     // The user has chosen a reminder's time, so working hours do not silence it.
     if (from === user) return isReminder(conversation, user, mentions);
     if (this.isOffHours) return false;
-    if (handles.callsUser(mentions) || this.#isCountedMention(reply_to ? conversation.threads.get(reply_to) : conversation, index, text)) return true;
+    const counter = reply_to ? conversation.threads.get(reply_to) : conversation;
+    if (handles.callsUser(mentions) || this.#isCountedMention(counter, index, { text, tree, mentions })) return true;
     if ((!reply_to || also_to_channel) && (level === 'all' || mentions_all)) return true;
     // A private conversation counts all replies, even if only its mentions notify.
     if (level === 'mentions' && !isRoom(conversation)) return false;
@@ -137,13 +137,14 @@ export class Preferences {
 
   /**
    * No record says whom a keyword calls, but the counts do. They list only the newest messages.
-   * @param {import('./unread.js').Counter | undefined} counter @param {number} index @param {string} [text] @returns {boolean}
+   * @param {import('./unread.js').Counter | undefined} counter @param {number} index @param {import('./keywords.js').Message} keys
+   * @returns {boolean}
    */
-  #isCountedMention(counter, index, text) {
+  #isCountedMention(counter, index, keys) {
     if (!counter) return false;
     const listed = counter.newest.find((message) => message.index === index);
     if (listed) return !!listed.mention;
-    return counter.unlisted.mentions > 0 && index <= counter.unlisted.end && this.keywords.foundIn(text).length > 0;
+    return counter.unlisted.mentions > 0 && index <= counter.unlisted.end && this.keywords.foundIn(keys, this.#client).length > 0;
   }
 
   /** @param {WorkingHours} [hours] without them, every hour notifies @returns {Promise<void>} */

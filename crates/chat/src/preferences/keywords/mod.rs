@@ -3,10 +3,13 @@
 //! Applying must not depend on a text. So the servidor at which a message arrives finds whom it calls, and logs their ids in the
 //! message's extras. No record has those, and only the views of the called people show them.
 
-use std::collections::BTreeMap;
+use std::cell::LazyCell;
+use std::collections::{BTreeMap, BTreeSet};
 
+use papo_markup::Crowd;
 use papo_protocol::log::{ErasableData, Index, NameKind};
 use papo_protocol::operation::ConversationRef;
+use papo_protocol::wire::names;
 use papo_protocol::{ConversationId, KeywordIndex, KeywordMatches, Operation};
 use serde::{Deserialize, Serialize};
 
@@ -65,18 +68,44 @@ pub(super) fn replace_keywords(chat: &mut ChatState, user: Index, new: Option<Er
 
 /// Finds whose keywords a requested message or edit has. `replaced` is the text that an edit replaces.
 pub fn match_keywords(chat: &ChatState, operation: &Operation, replaced: Option<&str>) -> KeywordMatches {
+    let conversation = LazyCell::new(|| requested_conversation(chat, operation));
     let readers = |text: Option<&str>| {
-        let mut users = chat.preferences.keywords.index.find(text?);
-        if !users.is_empty() {
-            let conversation = requested_conversation(chat, operation)?;
-            users.retain(|user| hears_keywords(chat, *user, conversation));
-        }
+        let text = text?;
+        let emoji = LazyCell::new(|| custom_emoji_in(chat, text));
+        let is_mention = |name: &str| conversation.is_some_and(|it| is_mention(chat, it, name));
+        let mut users = chat.preferences.keywords.index.find(text, is_mention, |name| emoji.contains(name));
+        users.retain(|user| conversation.is_some_and(|it| hears_keywords(chat, *user, it)));
         Some(users)
     };
     KeywordMatches {
         now: readers(operation.written_text().and_then(|text| text.as_str())).unwrap_or_default(),
         before: readers(replaced).unwrap_or_default(),
     }
+}
+
+/// Whether a name after an `@` is drawn as a mention. The mentions of an edit cannot say so for the text that it replaces.
+fn is_mention(chat: &ChatState, conversation: ConversationId, spelling: &str) -> bool {
+    let Ok(name) = names::refer(spelling) else { return false };
+    let may_read = |user| match conversation {
+        ConversationId::Channel(channel) => chat.channels.may_read(Some(user), channel),
+        ConversationId::User(recipient) => user == recipient,
+    };
+    match channels::id_of(chat, NameKind::User, &name) {
+        _ if Crowd::of(spelling).is_some() => true,
+        Some(handle) if chat.handles.channel_of_handle(handle).is_some() => true,
+        Some(user) if chat.accounts.user(&name).is_some() => may_read(user),
+        _ => {
+            let mut fitting =
+                chat.accounts.also_known_as(&name).filter(|user| hears_keywords(chat, *user, conversation));
+            fitting.next().is_some_and(|first| fitting.all(|user| user == first))
+        }
+    }
+}
+
+/// The names of custom emoji between the colons of a text. This goes through all emoji once, however many the text has.
+fn custom_emoji_in<'a>(chat: &'a ChatState, text: &str) -> BTreeSet<&'a str> {
+    let typed: BTreeSet<_> = text.split(':').collect();
+    chat.files.emoji_after(0).map(|(_, name, _)| name).filter(|name| typed.contains(name)).collect()
 }
 
 /// The conversation of an operation that still has names instead of ids.

@@ -4,12 +4,13 @@
 
 use std::ops::Range;
 
-use crate::search::Words;
+use crate::search::{Words, fold};
 
 /// Markdown's marks and the hyphen, which count as spaces.
 const LIKE_SPACES: [char; 5] = ['*', '_', '~', '`', '-'];
+const ZERO_WIDTH_SPACE: char = '\u{200b}';
 
-/// A text as a row of tokens, each a word or a sign. It lacks the addresses of links.
+/// A text as a row of tokens, each a word or a sign.
 pub(crate) struct Folded {
     text: String,
     tokens: Vec<Range<usize>>,
@@ -23,14 +24,20 @@ impl Folded {
             tokens: Vec::with_capacity(text.len() / 4),
             has_word: false,
         };
-        let mut rest = text;
-        while let Some((before, address)) = rest.split_once("://") {
-            folded.push_text(before.trim_end_matches(|c: char| c.is_ascii_alphabetic()));
-            folded.push_signs("/");
-            rest = address.trim_start_matches(|c: char| c.is_ascii_graphic() && c != ')');
+        let (text, mut end) = (fold(text).replace(ZERO_WIDTH_SPACE, ""), 0);
+        for word in Words::as_written(&text).iter() {
+            folded.push_signs(text.get(end..word.span.start).unwrap_or_default());
+            folded.push_token(word.folded);
+            folded.has_word = true;
+            end = word.span.end;
         }
-        folded.push_text(rest);
+        folded.push_signs(&text[end..]);
         folded
+    }
+
+    /// A `:shortcode:` in a keyword means its emoji, as in a message.
+    pub(crate) fn of_keyword(keyword: &str) -> Self {
+        Self::of(&papo_markup::with_emoji(keyword))
     }
 
     /// All of it, if it can be a keyword.
@@ -53,20 +60,12 @@ impl Folded {
         ends.filter(|end| !continues_word(&self.text[*end..])).map(move |end| &self.text[start..end])
     }
 
-    fn push_text(&mut self, text: &str) {
-        let mut end = 0;
-        for word in Words::of(text).iter() {
-            // One character can be several words, whose spans are equal.
-            self.push_signs(text.get(end..word.span.start).unwrap_or_default());
-            self.push_token(word.folded);
-            self.has_word = true;
-            end = word.span.end;
-        }
-        self.push_signs(&text[end..]);
-    }
-
     fn push_signs(&mut self, signs: &str) {
-        for sign in signs.chars() {
+        for (at, sign) in signs.char_indices() {
+            // Programs that expect other Markdown write `snake\_case`.
+            if sign == '\\' && signs[at + 1..].starts_with(LIKE_SPACES) {
+                continue;
+            }
             if sign == '’' {
                 self.push_token("'");
             } else if !sign.is_whitespace() && !LIKE_SPACES.contains(&sign) {

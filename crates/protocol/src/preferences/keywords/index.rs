@@ -7,6 +7,8 @@ use std::fmt;
 use std::hash::{BuildHasherDefault, DefaultHasher};
 use std::ops::Bound;
 
+use papo_markup::{Passage, may_form_words};
+
 use crate::log::Index;
 use crate::preferences::keywords::Folded;
 
@@ -26,9 +28,14 @@ impl KeywordIndex {
         index
     }
 
-    /// Whether the text has any of the keywords.
-    pub fn matches(&self, text: &str) -> bool {
-        !self.find(text).is_empty()
+    /// Whether the text has any of the keywords. The other arguments are those of [`Self::find`].
+    pub fn matches(
+        &self,
+        text: &str,
+        is_mention: impl Fn(&str) -> bool,
+        is_custom_emoji: impl Fn(&str) -> bool,
+    ) -> bool {
+        !self.find(text, is_mention, is_custom_emoji).is_empty()
     }
 
     /// Adds keywords of a person.
@@ -56,34 +63,63 @@ impl KeywordIndex {
         }
     }
 
-    /// The users with a keyword in the text.
-    pub fn find(&self, text: &str) -> BTreeSet<Index> {
-        if self.users.is_empty() {
+    /// The users with a keyword among the words that a reader sees. A mention, a custom emoji or an address matches only as a whole.
+    ///
+    /// `is_mention` is asked about the names after an `@`, and `is_custom_emoji` about those between colons.
+    pub fn find(
+        &self,
+        text: &str,
+        is_mention: impl Fn(&str) -> bool,
+        is_custom_emoji: impl Fn(&str) -> bool,
+    ) -> BTreeSet<Index> {
+        // Most messages need not be parsed.
+        if self.users.is_empty()
+            || !may_form_words(text) && self.beginnings_in(&Folded::of(text)).next().is_none()
+        {
             return BTreeSet::new();
         }
-        let text = Folded::of(text);
+        let tree = papo_markup::parse(text, |name| is_mention(name).then(String::new));
         // A keyword that the text repeats must not cost its users again.
         let mut found = BTreeMap::new();
-        for (position, _) in
-            text.tokens().enumerate().filter(|(_, token)| self.beginnings.contains_key(*token))
-        {
+        for passage in papo_markup::passages(&tree, is_custom_emoji) {
+            match passage {
+                Passage::Words(words) => found.extend(self.phrases_in(&Folded::of(&words))),
+                Passage::Symbol(symbol) => {
+                    let whole = Folded::of(&symbol).as_keyword().and_then(|it| self.users.get_key_value(it));
+                    found.extend(whole.map(|(keyword, users)| (&**keyword, users)));
+                }
+            }
+        }
+        found.into_values().flatten().copied().collect()
+    }
+
+    /// The positions of the tokens with which a keyword begins.
+    fn beginnings_in(&self, text: &Folded) -> impl Iterator<Item = usize> {
+        let tokens = text.tokens().enumerate();
+        tokens.filter(|(_, token)| self.beginnings.contains_key(*token)).map(|(position, _)| position)
+    }
+
+    /// The keywords in a text, each with its users.
+    fn phrases_in(&self, text: &Folded) -> Vec<(&str, &BTreeSet<Index>)> {
+        let mut found = Vec::new();
+        for position in self.beginnings_in(text) {
             for phrase in text.phrases_from(position) {
                 let next = self.users.range::<str, _>((Bound::Included(phrase), Bound::Unbounded)).next();
                 let Some((keyword, users)) = next.filter(|(keyword, _)| keyword.starts_with(phrase)) else {
                     break;
                 };
                 if keyword.len() == phrase.len() {
-                    found.insert(phrase, users);
+                    found.push((&**keyword, users));
                 }
             }
         }
-        found.into_values().flatten().copied().collect()
+        found
     }
 }
 
 /// A keyword in its folded form, and the first token of that.
 fn keys_of(keyword: &str) -> Option<(Box<str>, Box<str>)> {
-    let folded = Folded::of(keyword);
+    let folded = Folded::of_keyword(keyword);
     let beginning = folded.tokens().next()?.into();
     Some((folded.as_keyword()?.into(), beginning))
 }

@@ -14,6 +14,7 @@ const MAX_CHARACTERS: usize = 50;
 
 /// Sets the words and phrases that notify the author like a mention. Nobody else sees them. The previous ones are erased.
 ///
+/// A keyword matches whole words as a reader sees them. It matches a mention, a custom emoji or the address of a link only as a whole.
 /// A match shows as a mention in the author's own `unread` and `activity`, and sends them the signal `marks_changed`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct SetKeywords {
@@ -58,7 +59,8 @@ impl OperationHandler for SetKeywords {
         for keyword in std::mem::take(&mut self.keywords) {
             let line = keyword.as_str().unwrap_or_default().split_whitespace().collect::<Vec<_>>().join(" ");
             if seen.insert(fold(&line)?) {
-                self.keywords.push(line.into());
+                // A page does not know the shortcodes until it shows a picker.
+                self.keywords.push(papo_markup::with_emoji(&line).into());
             }
         }
         Ok(())
@@ -81,7 +83,7 @@ fn fold(keyword: &str) -> Result<String, InvalidKey> {
         "uma lista de palavras-chave de até 50 caracteres cada",
         "a list of keywords of up to 50 characters each",
     )?;
-    let folded = Folded::of(keyword).as_keyword().map(str::to_owned);
+    let folded = Folded::of_keyword(keyword).as_keyword().map(str::to_owned);
     folded.filter(|_| !keyword.contains("://")).ok_or(InvalidKey {
         key: "keywords",
         portuguese: "uma lista de palavras-chave que tenham uma letra, um algarismo ou um emoji, e nenhum link",

@@ -36,12 +36,14 @@ export const destinationsIn = (text) => [...text.matchAll(DESTINATION)]
   .filter(([address]) => SAFE.test(address))
   .map(({ 0: address, index }) => ({ from: index, to: index + address.length }));
 
+/** Whether a label has something that looks like an address. @param {string} label @returns {boolean} */
+export const showsAddress = (label) => label.split(/\s/).some((word) => {
+  const inner = /[\p{L}\p{N}](.*[\p{L}\p{N}])?/u.exec(word)?.[0] ?? '';
+  return word.includes('://') || /\D\.|\.\D|[。．]/.test(inner) || inner.split('.').length > 3;
+});
+
 /** Whether a label looks like another address than its own, and so stays text. @param {string} label @param {string} address @returns {boolean} */
 export function isMisleading(label, address) {
   const bare = (/** @type {string} */ text) => text.replace(/^(https?:\/\/|mailto:)|\/$/gi, '');
-  const looksLikeAddress = (/** @type {string} */ word) => {
-    const inner = /[\p{L}\p{N}](.*[\p{L}\p{N}])?/u.exec(word)?.[0] ?? '';
-    return word.includes('://') || /\D\.|\.\D|[。．]/.test(inner) || inner.split('.').length > 3;
-  };
-  return bare(label) !== bare(address) && label.split(/\s/).some(looksLikeAddress);
+  return bare(label) !== bare(address) && showsAddress(label);
 }
