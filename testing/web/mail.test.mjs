@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { addressesIn } from '../../crates/web-app/page/logic/mail/addresses.js';
 import { randomTexts } from './random-texts.mjs';
@@ -8,6 +9,13 @@ import { Shelf } from './stand-ins.mjs';
 test('addresses are found as mail programs copy them, and a mistyped one is not dropped', () => {
   const pasted = '"Lima, Ana" <ana@example.org>; eva@example.org Bia Reis <bia@example.org>\nmailto:ana@example.org, rui.example.org';
   assert.deepEqual(addressesIn(pasted), { addresses: ['ana@example.org', 'eva@example.org', 'bia@example.org'], stray: ['rui.example.org'] });
+});
+
+test('the page finds the same address in a text as the chat does', () => {
+  const { accepted } = JSON.parse(readFileSync(new URL('../../crates/protocol/tests/examples/addresses.json', import.meta.url), 'utf8'));
+  for (const [text, address] of Object.entries(accepted)) {
+    assert.deepEqual(addressesIn(text), { addresses: [address], stray: [] }, JSON.stringify(text));
+  }
 });
 
 test('no address is cut, whatever surrounds it', () => {

@@ -157,8 +157,15 @@ impl Received {
     }
 
     pub(crate) fn tell_flags(&self, query: &mut Query) {
-        if let (Query::DescribeAdmission(describe), Some(route)) = (query, self.route) {
-            (describe.registration_flag, describe.keyless_flag) = (route.flag, route.keyless_flag());
+        let Some(route) = self.route else { return };
+        match query {
+            Query::DescribeAdmission(describe) => {
+                (describe.registration_flag, describe.keyless_flag) = (route.flag, route.keyless_flag());
+            }
+            Query::Greet(greet) => greet.registration_flag = route.flag,
+            Query::Invitations(list) => list.registration_flag = route.flag,
+            Query::NamedInvitations(list) => list.registration_flag = route.flag,
+            _ => {}
         }
     }
 }

@@ -202,7 +202,7 @@ impl Received {
     fn link_grant(&self, chat: &ChatState, now: WallTime) -> Option<InvitationGrant> {
         let invitation =
             self.invitation.as_ref().filter(|_| self.access.registration != Registration::Closed)?;
-        chat.invitations.invitation_link_grant(invitation.reveal(), now)
+        invitations::free_place_of_link(chat, invitation.reveal(), now)
     }
 
     /// Logs the author in, with an invitation and a new password.

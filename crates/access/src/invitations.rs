@@ -126,6 +126,9 @@ impl Received {
         if mail.is_none() && invitations::has_channels_of_link(chat, user, link) {
             return Ok(Step::Answer(self.done(chat, at)));
         }
+        if mail.is_none() && !invitations::has_free_place(chat, link, None, at.now) {
+            return Err(Refusal::InvitationUsed.into());
+        }
         if let Body::Write(Operation::AcceptInvitation(accept)) = &mut self.body {
             accept.id = link;
             accept.mail = mail;

@@ -99,7 +99,12 @@ impl Received {
         let is_allowed = matches!(
             self.body,
             Body::Read(Query::SecondFactor(_))
-                | Body::Write(Operation::EnableSecondFactor(_) | Operation::Logout(_) | Operation::SetUp(_))
+                | Body::Write(
+                    Operation::EnableSecondFactor(_)
+                        | Operation::Logout(_)
+                        | Operation::SetUp(_)
+                        | Operation::ConfirmEmail(_)
+                )
         );
         // Every request passes here, and finding a session's kind checks its signature again.
         let is_exempt = || self.has_token() || self.session_kind(chat) == SessionKind::SignOn;

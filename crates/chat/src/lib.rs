@@ -157,7 +157,7 @@ pub use matching::operations::keep_traces::{traces_before_deleting, traces_befor
 pub use matching::operations::twin::missed_deactivation;
 pub use messages::authored::BulkDeletion;
 pub use name_resolver::NameResolver;
-pub use outbox::alerts::AccountChange;
+pub use outbox::alerts::{AccountChange, ReportedChange};
 pub use requests::dedup_table::{IMPORTS_REMEMBERED, RecordedOutcome};
 pub use requests::fingerprint::ContentHash;
 pub use requests::request_ring::RequestBlock;

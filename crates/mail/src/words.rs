@@ -1,6 +1,6 @@
 //! What each mail says, in Portuguese and in English.
 
-use papo_chat::{AccountChange, Mail, MailContent, Missed, RESET_LINK_LIFETIME};
+use papo_chat::{AccountChange, Mail, MailContent, Missed, RESET_LINK_LIFETIME, ReportedChange};
 use papo_protocol::MailLanguage;
 use papo_protocol::clock::{WallTime, timestamp};
 
@@ -246,7 +246,7 @@ impl Writer<'_> {
     }
 
     /// This mail has no greeting, because a thief may have chosen the display name.
-    fn alert(&self, changes: &[AccountChange], time: WallTime) -> Vec<Block> {
+    fn alert(&self, changes: &[ReportedChange], time: WallTime) -> Vec<Block> {
         let Self { team, user, .. } = self;
         let time = self.moment(time);
         let mut blocks = vec![Text(say!(
@@ -264,26 +264,36 @@ impl Writer<'_> {
         blocks
     }
 
-    fn change(&self, change: AccountChange) -> String {
-        match change {
-            AccountChange::Address => say!(
+    fn change(&self, change: ReportedChange) -> String {
+        match (change.kind, change.is_removal) {
+            (AccountChange::Address, false) => say!(
                 self,
-                "Este endereço de e-mail foi trocado ou removido.",
-                "This e-mail address was replaced or removed."
+                "Este endereço de e-mail foi trocado por outro.",
+                "This e-mail address was replaced by another one."
             ),
-            AccountChange::Password => {
-                say!(self, "A senha foi trocada ou removida.", "The password was changed or removed.")
+            (AccountChange::Address, true) => {
+                say!(self, "Este endereço de e-mail foi removido.", "This e-mail address was removed.")
             }
-            AccountChange::SecondFactor => say!(
+            (AccountChange::Password, false) => {
+                say!(self, "Uma senha nova foi definida.", "A new password was set.")
+            }
+            (AccountChange::Password, true) => {
+                say!(self, "A senha foi removida.", "The password was removed.")
+            }
+            (AccountChange::SecondFactor, false) => {
+                say!(self, "A verificação em duas etapas foi ativada.", "The second factor was turned on.")
+            }
+            (AccountChange::SecondFactor, true) => say!(
                 self,
-                "A verificação em duas etapas foi ativada ou desativada.",
-                "The second factor was turned on or off."
+                "A verificação em duas etapas foi desativada.",
+                "The second factor was turned off."
             ),
-            AccountChange::Login => say!(
-                self,
-                "Um login único foi conectado ou desconectado.",
-                "A login of single sign-on was connected or disconnected."
-            ),
+            (AccountChange::Login, false) => {
+                say!(self, "Um login único foi conectado.", "A login of single sign-on was connected.")
+            }
+            (AccountChange::Login, true) => {
+                say!(self, "O login único foi desconectado.", "The login of single sign-on was disconnected.")
+            }
         }
     }
 

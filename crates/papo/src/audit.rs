@@ -43,8 +43,8 @@ pub(crate) struct Audit {
     /// Only acts of this kind
     ///
     /// `appoint` and `dismiss` are about administrators. `provision` makes an account before its person comes, and `claim` is their
-    /// first login. `change_address` is done by a member or their provider, and `edit_account` by an administrator. `reset_password`
-    /// means that an invitation was used for an existing account.
+    /// first login. `edit_account` is a change of a display name or of an entry in the directory. Before 0.6.0, it is also an
+    /// administrator's `change_address`. `reset_password` means that an invitation was used for an existing account.
     ///
     /// `delete_message` and `delete_file` are noted only for somebody else's message in a channel. `end_sessions` is `papo logout`,
     /// and `end_user_sessions` is `papo logout NAME`. `confirm_twin`, `deny_twin` and `keep_account` are decisions about duplicate

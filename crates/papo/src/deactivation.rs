@@ -37,6 +37,7 @@ pub(crate) struct Deactivate {
 /// Let a deactivated account back in, with its memberships and its single sign-on
 ///
 /// Its password, second factor, tokens and role do not come back. `papo invite NAME` lets its owner choose a new password.
+/// A guest's end date is removed if it has passed.
 #[derive(clap::Parser)]
 #[command(name = "papo reactivate", version)]
 pub(crate) struct Reactivate {
@@ -73,11 +74,31 @@ pub(crate) fn reactivate(arguments: Vec<OsString>) -> ExitCode {
     papo_service::run_tool_from(arguments, |boot: Boot<Reactivate>| -> Result<(), Failure> {
         let Reactivate { name, servidores } = boot.settings;
         let operation = checked(operation::Reactivate { user: name.as_str().into() })?;
-        Operator::new(&boot.context, servidores)?
-            .write(operation, |refusal| Some(about_account(&name, refusal)))?;
+        let mut operator = Operator::new(&boot.context, servidores)?;
+        let end = guest_until(&mut operator, &name)?;
+        operator.write(operation, |refusal| Some(about_account(&name, refusal)))?;
         print_line(stdout(), format_args!("{name} is active. For a new password, run `papo invite NAME`."));
+        if let Some(end) = end
+            && guest_until(&mut operator, &name)?.is_none()
+        {
+            print_line(
+                stdout(),
+                format_args!(
+                    "This guest's end date, {end}, is removed. An administrator sets another under People."
+                ),
+            );
+        }
         Ok(())
     })
+}
+
+fn guest_until(operator: &mut Operator, name: &str) -> Result<Option<String>, Failure> {
+    let people = people::all_pages(|page| operator.send(Body::read(page)))?;
+    let key = names::key(name);
+    Ok(people
+        .into_iter()
+        .find(|person| names::key(&person.user) == key)
+        .and_then(|person| person.guest_until))
 }
 
 /// Says what becomes of each other active account that may be the same person's.

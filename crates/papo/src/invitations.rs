@@ -17,7 +17,7 @@ use crate::operator::{Operator, Servidores, unexpected};
 ///
 /// BY is who made it, or `-` for an operator. A newer invitation for a name ends the older one, except that each of several mails
 /// works until one is used. MAIL says whether the last mail is `waiting`, was `sent`, or was `refused`. LINK is the invitation link, such
-/// as one for guests, which the mail lets one person use.
+/// as one for guests, of which the mail reserves one place. OBSTACLE says why an invitation is refused at present.
 ///
 /// A mailed invitation also ends if its sender stops being an administrator, if its link ends, or if its account is deactivated, or
 /// gets another address or a printed invitation. A newcomer's address is erased when the invitation is revoked or expires.
@@ -110,9 +110,11 @@ fn table(invitations: &[NamedInvitation]) -> String {
         let by = it.by.as_deref().unwrap_or("-");
         let mail = it.mail.map_or("-", Into::into);
         let address = it.email.as_deref().unwrap_or("-");
+        let obstacle = it.obstacle.as_deref().unwrap_or("-");
         let link = it.link_id.map_or_else(|| "-".to_owned(), |id| id.to_string());
-        [&it.id.to_string(), user, admin, by, &it.until, mail, address, &link].map(str::to_owned)
+        [&it.id.to_string(), user, admin, by, &it.until, mail, address, &link, obstacle].map(str::to_owned)
     };
-    let head = ["ID", "FOR", "ADMIN", "BY", "UNTIL", "MAIL", "ADDRESS", "LINK"].map(str::to_owned);
+    let head =
+        ["ID", "FOR", "ADMIN", "BY", "UNTIL", "MAIL", "ADDRESS", "LINK", "OBSTACLE"].map(str::to_owned);
     columns([head].into_iter().chain(invitations.iter().map(row)))
 }

@@ -37,14 +37,16 @@ const PATIENCE: Duration = Duration::from_secs(15);
 #[derive(clap::Parser)]
 #[command(name = "papo invite", version)]
 pub(crate) struct Invite {
-    /// The only name that the invitation is valid for. If it is registered, the invitation replaces its password
+    /// The only name that the invitation is valid for. If it is registered, the invitation replaces its password.
+    /// Using it also reactivates the account, and removes a guest's end date that has passed
     /// [default: any free name]
     #[arg(value_name = "NAME")]
     name: Option<String>,
     /// Make that person an administrator, who can invite and remove people, and delete messages
     #[arg(long)]
     admin: bool,
-    /// Invite every active person whose account is not used yet, and print CSV: name, display_name, email, link
+    /// Invite every active person whose account is not used yet, and print CSV in UTF-8 with a byte order mark: name,
+    /// display_name, email, link
     #[arg(long, conflicts_with_all = ["name", "admin"])]
     all: bool,
     /// The address at which people open the web app, for the links of --all [default: only the invitations]

@@ -410,6 +410,9 @@ refusals! {
     /// Another section of the author has that name. Only a servidor says so, never the log.
     SectionExists = 170, "section_exists", "Você já tem uma seção com este nome.",
         "You have a section with this name already.";
+    /// Each place of the link is used, or reserved for somebody who was mailed. Only a servidor says so, never the log.
+    NoFreePlace = 150, "no_free_place", "Este link de convite não tem mais vaga: todas foram usadas, ou estão reservadas para quem recebeu um e-mail.",
+        "This invitation link has no place left: all are used, or reserved for people who were mailed.";
 }
 
 /// An outcome as a number. It is part of the state's digest.

@@ -130,8 +130,8 @@ test('a guest opens links for further channels, logged in or not yet, and each i
   const guest = await arrive(context, user, {}, await linkTo('obra A'));
   const button = `button:text-is("${t.logins.invitations.join(user)}")`;
   await guest.goto(`${address}/#convite=convite.999999.ab`);
-  await guest.click(button);
-  await guest.waitForSelector(`.notice:has-text("${t.logins.invitations.notForGuest}")`);
+  await guest.click(`form:has(h1:text("${t.logins.invitations.ended}")) [type=submit]`);
+  await guest.waitForSelector('papo-chat');
   await guest.goto(await linkTo('obra B'));
   await guest.click(button);
   await guest.waitForSelector('papo-sidebar a[title="obra B"]');
@@ -147,4 +147,28 @@ test('a guest opens links for further channels, logged in or not yet, and each i
   // The other stories share this chat.
   for (const { id } of links) await ask('revoke_invitation', { id });
   assert.deepEqual(links.map(({ used }) => used), [1, 1, 1, 1]);
+});
+
+test('a guest whose last day has passed is not only told of a wrong password, and is reactivated with a new one', LONG, async (context) => {
+  const [user, t] = ['Temporário', LANGUAGES.en];
+  const [admin, guest] = [await arriveAsAdmin(context, 'Zeladora', { locale: 'en' }), await arrive(context, user, { locale: 'en' })];
+  // A slow machine may deliver the request after that time.
+  await eventually(() => admin.evaluate((keys) => document.querySelector('papo-chat').client.connection.ask('guest', keys),
+    { user, until: new Date(Date.now() + 1000).toISOString() }));
+  await go(admin, '#/administracao/pessoas');
+  await admin.waitForSelector(`[data-user="${user}"]:has-text("${t.team.people.removed}")`);
+  await guest.reload();
+  await guest.fill('[name=user]', user);
+  await guest.fill('[name=password]', 'uma senha comprida');
+  await guest.click('[type=submit]');
+  await guest.waitForSelector(`.error:has-text("${t.logins.endedAccess}")`);
+  await inspect(guest, 'guest-ended');
+
+  await manage(admin, user, 'readmit');
+  assert.ok(Date.parse(await admin.inputValue('[name=guest_until]')) > Date.now());
+  await inspect(admin, 'guest-reactivation');
+  await admin.fill('[name=guest_until]', '2099-03-05');
+  await admin.press('[name=guest_until]', 'Enter');
+  await admin.click('dialog:has([name=personal-link]) [name=done]');
+  await admin.waitForSelector(`[data-user="${user}"]:has-text("2099"):not(:has-text("${t.team.people.removed}"))`);
 });

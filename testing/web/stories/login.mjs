@@ -16,18 +16,24 @@ test('an invitation welcomes a newcomer, and says when it is spent or not needed
   await inspect(page, 'expired');
 
   await page.goto(`${address}/#convite=convite.999999.ab`);
-  await page.waitForSelector('h1:text("You are invited")');
-  assert.ok(!(await page.isVisible('[name=invitation]')));
-  await inspect(page, 'invited');
-  await page.fill('[name=user]', 'Gordon');
-  for (const link of ['Log in', 'Create account']) await page.click(`.others :text("${link}")`);
-  assert.equal(await page.inputValue('[name=user]'), 'Gordon');
-  await page.fill('[name=password]', 'uma senha comprida');
-  await page.click('[type=submit]');
-  await page.waitForSelector('.error:has-text("has expired")');
-  await page.fill('[name=invitation]', `${address}/#convite=${chat.inviteAdmin()}`);
+  await page.waitForSelector('form:has(.error:has-text("has expired")) h1:text("This invitation no longer works")');
+  await inspect(page, 'ended');
+  const link = `${address}/#convite=${chat.inviteAdmin()}`;
+  const other = await open(browser, link, { ...EN, ...PHONE });
+  context.after(() => other.context().close());
+  await other.waitForSelector('h1:text("You are invited")');
+  assert.ok(!(await other.isVisible('[name=invitation]')));
+  await inspect(other, 'invited');
+  await other.fill('[name=user]', 'Gertrude');
+  for (const text of ['Log in', 'Create account']) await other.click(`.others :text("${text}")`);
+  assert.equal(await other.inputValue('[name=user]'), 'Gertrude');
+
+  await page.fill('[name=invitation]', link);
   await logIn(page, 'Gordon');
   assert.doesNotMatch(page.url(), /convite/);
+  await other.fill('[name=password]', 'uma senha comprida');
+  await other.click('[type=submit]');
+  await other.waitForSelector('form:has(.error:has-text("has expired")) h1:text("This invitation no longer works")');
 
   await page.goto(`${address}/#convite=convite.999999.ab`);
   await page.waitForSelector('h1:text("You are in this chat already")');

@@ -71,26 +71,31 @@ test('with a mail server', async (context) => {
 
   await context.test('an administrator tests it, and invites a member and a guest', async (context) => {
     await meet('obra', admin);
-    await ask(admin, 'invitation_link', { guest_of: ['obra'] });
+    await ask(admin, 'invitation_link', { guest_of: ['obra'], uses: 1 });
     await go(admin, SECTION);
     for (const [email, result] of [['nobody@example.org', 'no such mailbox'], ['ana@example.org', 'has taken']]) {
       await admin.fill('[name=test-address]', email);
       await admin.click('[name=test-mail]');
       await admin.waitForSelector(`.mail-result:has-text("${result}")`);
     }
-    await admin.fill('[name=addresses]', 'Bia <bia@example.org>');
+    await admin.fill('[name=addresses]', 'Bia <bia@example.org\u200b>.');
     await admin.click('[name=invite-addresses]');
     const bia = await arrive(context, 'Bia', PHONE, await mailbox.takeLink('bia@example.org', 'convite'));
     await eventually(async () => {
       const { email, language } = await ask(bia, 'own_mail');
       assert.deepEqual([email, language], ['bia@example.org', 'pt']);
     });
-    await admin.fill('[name=addresses]', 'bia@example.org, caio@example.org');
+    await admin.fill('[name=addresses]', 'bia@example.org, caio@example.org, gil@example.org');
     await admin.check('.mail-roles label:has-text("#obra") input');
     await admin.click('[name=invite-addresses]');
     await admin.waitForSelector('.mail-result:has-text("1 invitation"):has-text("bia@example.org: Another account")');
-    assert.equal(await admin.inputValue('[name=addresses]'), 'bia@example.org');
+    await admin.waitForSelector('.mail-result:has-text("gil@example.org: This link has no place")');
+    assert.equal(await admin.inputValue('[name=addresses]'), 'bia@example.org\ngil@example.org');
     await inspectInBothSizes(admin, 'mail-admin');
+    await go(admin, '#/convites');
+    await admin.locator('h3:text("do not work now")').scrollIntoViewIfNeeded();
+    await admin.waitForSelector('.links li:has-text("1 reserved"):not(:has(input))');
+    await inspectInBothSizes(admin, 'mail-reserved');
     const caio = await arrive(context, 'Caio', {}, await mailbox.takeLink('caio@example.org', 'convite'));
     assert.ok(await caio.evaluate(() => document.querySelector('papo-chat').client.guest));
   });
@@ -135,7 +140,7 @@ test('with a mail server', async (context) => {
     await page.waitForSelector('h1:text("pararam")');
     assert.doesNotMatch(page.url(), /parar/);
     await page.tap('[type=submit]');
-    await logIn(page, 'bia@example.org');
+    await logIn(page, 'bia@example.org\u200b');
     await openSettings(page, 'notifications');
     await page.tap('[name=unread-mail]:not(:checked)');
     await eventually(async () => assert.ok(await isWanted()));
@@ -145,7 +150,7 @@ test('with a mail server', async (context) => {
   await context.test('an address is confirmed only by the account that asked for it', async (context) => {
     await openSettings(admin, 'profile');
     await admin.click('[name=request-email]');
-    await admin.fill('[name=address]', 'ana@example.org');
+    await admin.fill('[name=address]', 'mailto:ana@example.org\u200b');
     await admin.fill('[name=password]', password);
     await inspect(admin, 'mail-address');
     await admin.keyboard.press('Enter');

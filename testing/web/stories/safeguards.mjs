@@ -99,7 +99,7 @@ for (const [n, options] of SCREENS.entries()) {
     await page.keyboard.press('Escape');
     await page.waitForSelector('papo-chat');
 
-    await admin.keyboard.press('Escape');
+    await admin.click('dialog [name=done]');
     await manage(admin, user, 'remove');
     await admin.waitForSelector(`.handover li:text-is("${t.accounts.handover.links(1)}")`);
     await conclude(admin);

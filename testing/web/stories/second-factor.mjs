@@ -35,6 +35,9 @@ async function setUp(page, picture) {
   const recovery = (await page.inputValue('[name=recovery]')).split(' ');
   assert.deepEqual((await download(page, '.factor .save')).trim().split('\n').slice(-10), recovery);
   await inspect(page, `factor-recovery-${picture}`);
+  assert.ok(!(await page.evaluate(() => JSON.stringify(localStorage))).includes(secret));
+  for (const key of ['Escape', 'Escape']) await page.keyboard.press(key);
+  if (await page.locator('dialog .recovery').count()) await page.goBack();
   // On the Home Screen of iOS they go to the share sheet.
   await page.evaluate(() => Object.defineProperties(navigator, {
     standalone: { value: true, configurable: true },
@@ -67,7 +70,9 @@ test('an administrator turns on a second factor and requires it, and codes guard
   await inspect(admin, 'factor-required');
   await go(member, '#/tokens');
   await member.waitForSelector('.factor-required');
+  const scanned = await member.inputValue('.factor [name=secret]');
   await member.reload();
+  assert.equal(await member.inputValue('.factor [name=secret]'), scanned);
   await member.tap('[name=logout]');
   await member.fill('[name=user]', 'Fausto Dois');
   await member.fill('[name=password]', PASSWORD);

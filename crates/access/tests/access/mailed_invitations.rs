@@ -6,7 +6,8 @@ use papo_chat::{Invitation, MailContent, MailFailure, MailStep, Mailer, invitati
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::{TIME, name};
 use papo_protocol::log::Payload;
-use papo_protocol::operation::Login;
+use papo_protocol::operation::{Login, SetEmail};
+use papo_protocol::wire::check::{self, Origin};
 use papo_protocol::wire::reply::Reason;
 use papo_protocol::{CLUSTER_VERSION, INVITATION_LIFETIME, Operation, PasswordHash, Refusal};
 use serde_json::{Value, json};
@@ -31,8 +32,16 @@ pub(crate) fn chat(version: u32) -> MemoryChat {
 
 /// Works off all letters with this answer of the mail server, and returns their codes.
 pub(crate) fn deliver(chat: &mut MemoryChat, answer: &Result<(), MailFailure>) -> Vec<String> {
+    let code = |content| match content {
+        MailContent::Invitation { code: Some(code), .. } | MailContent::Reset { code } => Some(code),
+        _ => None,
+    };
+    send_mails(chat, answer).into_iter().filter_map(code).collect()
+}
+
+fn send_mails(chat: &mut MemoryChat, answer: &Result<(), MailFailure>) -> Vec<MailContent> {
     let mut mailer = Mailer::new(Duration::from_hours(1));
-    let mut codes = Vec::new();
+    let mut contents = Vec::new();
     for _ in 0..10 * mail::waiting_mails(&chat.state) {
         chat.now = chat.now + Duration::from_mins(1);
         let mut steps = mailer.poll(&chat.state, &chat.live, chat.now, chat.time);
@@ -44,18 +53,14 @@ pub(crate) fn deliver(chat: &mut MemoryChat, answer: &Result<(), MailFailure>) -
                     chat.append(author.as_ref(), author.is_some(), None, operation.into()).unwrap();
                 }
                 MailStep::Send(mail) => {
-                    if let MailContent::Invitation { code: Some(code), .. } | MailContent::Reset { code } =
-                        mail.content
-                    {
-                        codes.push(code);
-                    }
+                    contents.push(mail.content);
                     steps.extend(mailer.finish(answer.clone(), &mut chat.live, chat.now, chat.time));
                 }
             }
         }
     }
     assert_eq!(mail::waiting_mails(&chat.state), 0);
-    codes
+    contents
 }
 
 pub(crate) fn mail(chat: &mut MemoryChat, by: &str, keys: Value) -> String {
@@ -226,6 +231,88 @@ fn the_mail_of_a_guest_makes_one_account_and_another_adds_its_channels() {
     let code = mail(chat, "ana", json!({"email": "rui@example.org", "link_id": links[0]}));
     chat.must("ana", "revoke_invitation", json!({"id": links[0]}));
     assert_eq!(accept(chat, "rui", &code), ENDED);
+}
+
+#[test]
+fn a_mail_reserves_a_place_of_its_link_while_it_is_open() {
+    let chat = &mut chat(CLUSTER_VERSION);
+    let visitors = make(chat, "ana", "invitation_link", json!({"guest_of": ["loja"]}));
+    accept(chat, "gil", &visitors).unwrap();
+    let code = make(chat, "ana", "invitation_link", json!({"guest_of": ["obra"], "uses": 1}));
+    let link = chat.state.invitations.guest_link(&code).unwrap();
+    let [eva, rui] = [EVA, "rui@example.org"].map(|email| json!({"email": email, "link_id": link}));
+    ask(chat, "ana", "mail_invitation", rui.clone()).unwrap();
+    deliver(chat, &Err(MailFailure::Rejected("550 no such mailbox".into())));
+
+    mail(chat, "ana", eva.clone());
+    let repeated = mail(chat, "bia", eva);
+    assert_eq!(ask(chat, "ana", "mail_invitation", rui.clone()), Err(Refusal::NoFreePlace.into()));
+    assert_eq!(accept(chat, "rui", &code), ENDED);
+    assert_eq!(ask(chat, "gil", "accept_invitation", json!({ "invitation": code })), ENDED);
+    let shown = ask(chat, "ana", "invitations", json!({})).unwrap()["invitations"][1].take();
+    assert_eq!(json!([shown["reserved"], shown["obstacle"]]), json!([1, "places_reserved"]));
+    accept(&mut chat.clone(), "eva", &repeated).unwrap();
+
+    let id = listed(chat, "id").pop();
+    chat.must("ana", "revoke_invitation", json!({ "id": id }));
+    accept(&mut chat.clone(), "rui", &code).unwrap();
+    ask(chat, "ana", "mail_invitation", rui).unwrap();
+}
+
+#[test]
+fn lists_and_greetings_tell_of_an_invitation_that_is_refused() {
+    let greeting = |chat: &mut MemoryChat, code: &str| {
+        send(chat, OPERATOR, "greeting", json!({ "link": code })).unwrap()["ended"].take()
+    };
+    let chat = &mut chat(CLUSTER_VERSION);
+    provision(chat, "waiting");
+    let codes = all_kinds(chat);
+    assert!(codes.iter().all(|(_, code)| greeting(chat, code).is_null()));
+    assert!(listed(chat, "obstacle").iter().all(Value::is_null));
+
+    let closed = &mut chat.clone();
+    send(closed, OPERATOR, "admission", json!({"registration": "closed"})).unwrap();
+    assert!(codes.iter().all(|(_, code)| greeting(closed, code) == "invitation_used"));
+    assert_eq!(listed(closed, "obstacle"), ["registration_closed"; 4]);
+    assert_eq!(
+        ask(closed, "ana", "invitations", json!({})).unwrap()["invitations"][0]["obstacle"],
+        "registration_closed"
+    );
+
+    chat.invite("caio", false);
+    let reset = make(chat, "bia", "invitation", json!({"for": "caio"}));
+    chat.must("ana", "role", json!({"user": "caio", "admin": true}));
+    assert_eq!(accept(chat, "caio", &reset), ENDED);
+    assert_eq!(greeting(chat, &reset), "invitation_used");
+    assert_eq!(listed(chat, "obstacle").pop().unwrap(), "account_protected");
+}
+
+#[test]
+fn an_address_that_an_earlier_release_has_stored_with_an_invisible_character_works() {
+    let chat = &mut chat(CLUSTER_VERSION);
+    chat.invite("caio", false);
+    let stored = SetEmail { user: Some("caio".into()), email: Some("caio@example.org\u{200b};".into()) };
+    let mut operation = Operation::from(stored);
+    check::operation(&mut operation, Origin::Backup).unwrap();
+    chat.write("ana", true, operation).unwrap();
+    assert_eq!(ask(chat, "caio", "own_mail", json!({})).unwrap()["email"], "caio@example.org");
+    assert_eq!(log_in(chat, "caio@example.org.", PASSWORD).unwrap(), "caio");
+    send(chat, OPERATOR, "forgot_password", json!({"account": "\u{feff}<caio@example.org>"})).unwrap();
+    assert_eq!(deliver(chat, &Ok(())).len(), 1);
+}
+
+#[test]
+fn a_newcomer_who_lacks_a_required_second_factor_is_told_that_their_address_is_saved() {
+    let chat = &mut chat(CLUSTER_VERSION);
+    chat.must("ana", "mail_invitation", json!({ "email": EVA }));
+    let sent = send_mails(chat, &Ok(())).pop();
+    let Some(MailContent::Invitation { code: Some(code), confirmation, .. }) = sent else {
+        panic!("no invitation")
+    };
+    send(chat, OPERATOR, "require_second_factor", json!({})).unwrap();
+    accept(chat, "eva", &code).unwrap();
+    assert_eq!(ask(chat, "eva", "own_mail", json!({})), Err(Refusal::SecondFactorRequired.into()));
+    ask(chat, "eva", "confirm_email", json!({ "invitation": confirmation })).unwrap();
 }
 
 #[test]

@@ -156,7 +156,11 @@ fn only_the_holder_of_an_open_invitation_learns_the_name_of_the_team() {
         assert_eq!(greeting(chat, &invitation)["team"], "Obras Lima", "{user}");
         send(chat, CLIENT, "login", json!({"user": user, "password": PASSWORD, "invitation": invitation}))
             .unwrap();
-        assert_eq!(greeting(chat, &invitation), json!({"empty": false}), "{user}");
+        assert_eq!(
+            greeting(chat, &invitation),
+            json!({"empty": false, "ended": "invitation_used"}),
+            "{user}"
+        );
     }
     assert_eq!(greeting(chat, &Value::Null), json!({"empty": false}));
 }

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
+use papo_protocol::accounts::address;
 use papo_protocol::accounts::directory::{KEYS, fold_user_name};
 use papo_protocol::clock::WallTime;
 use papo_protocol::log::{Entry, ErasableData, Index, NameRef, Text};
@@ -65,8 +66,14 @@ impl Directory {
     /// Reads the texts that a snapshot lacks.
     pub(super) fn load(&mut self, texts: &mut Texts<'_>) -> Option<()> {
         let entries = self.entries.values_mut().flat_map(|entry| entry.iter_mut().zip(KEYS));
-        let emails = self.emails.values_mut().map(|email| (email, "email"));
-        entries.chain(emails).try_for_each(|(text, key)| texts.fill(text, key))
+        for (text, key) in entries {
+            texts.fill(text, key)?;
+        }
+        for email in self.emails.values_mut() {
+            texts.fill(email, "email")?;
+            *email = repaired(email);
+        }
+        Some(())
     }
 
     pub(super) fn entry(&self, user: Index) -> [Option<&str>; 3] {
@@ -98,6 +105,11 @@ pub(crate) fn is_same_address(one: &str, other: Option<&str>) -> bool {
 
 fn stored(index: Index, text: Option<&Text>) -> ErasableText {
     ErasableText::new(index, text.unwrap_or(&"".into()))
+}
+
+/// Releases up to 0.5.0 have logged addresses with invisible characters and stray punctuation.
+fn repaired(email: &ErasableText) -> ErasableText {
+    ErasableText { set: email.set, text: address::repair(&email.text).into() }
 }
 
 fn shown(text: &ErasableText) -> Option<&str> {
@@ -178,9 +190,10 @@ impl Accounts {
         later.filter(|(_, address)| shown(address).is_some()).map(|(user, _)| *user)
     }
 
-    pub(crate) fn accounts_with_address(&self, address: &str) -> impl Iterator<Item = Index> {
-        let candidates = self.indexes.shortlist.find(&Trace::Address.of(address));
-        candidates.filter(move |user| is_same_address(address, self.email(*user)))
+    pub(crate) fn accounts_with_address(&self, typed: &str) -> impl Iterator<Item = Index> {
+        let address = address::repair(typed);
+        let candidates = self.indexes.shortlist.find(&Trace::Address.of(&address));
+        candidates.filter(move |user| is_same_address(&address, self.email(*user)))
     }
 
     /// Whether the address was set by somebody who could not invite this person today. That includes an administrator's own address:
@@ -311,7 +324,7 @@ pub(crate) fn set_directory_entry(
 pub(crate) fn set_email(chat: &mut ChatState, user: Index, index: Index, email: Option<&Text>) {
     chat.accounts.directory.email_setters.remove(&user);
     chat.accounts.directory.suspended.remove(&user);
-    let replaced = chat.accounts.directory.emails.insert(user, stored(index, email));
+    let replaced = chat.accounts.directory.emails.insert(user, repaired(&stored(index, email)));
     chat.erasures.extend(replaced.map(|email| ErasableData::Text(email.set)));
     chat.accounts.reindex(user);
     chat.note(Change::Account { user });

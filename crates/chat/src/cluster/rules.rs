@@ -104,5 +104,7 @@ rules! {
         copies_markers,
         /// Backups have supplements.
         has_supplements,
+        /// The audit trail has `change_address` also for an address that an administrator sets.
+        audits_all_addresses,
     }
 }

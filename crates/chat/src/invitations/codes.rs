@@ -80,14 +80,27 @@ pub fn is_operators_invitation(chat: &ChatState, invitation: &str) -> bool {
     matches!(chat.accounts.session_key().and_then(|key| key.read_invitation(invitation)), Some((_, _, None)))
 }
 
-/// Whether somebody could still register with this invitation or link.
-pub(crate) fn is_open_invitation(chat: &ChatState, invitation: &str, now: WallTime) -> bool {
+/// Returns what a link allows somebody who was not mailed, if it is open and has a place for them.
+pub fn free_place_of_link(chat: &ChatState, invitation: &str, now: WallTime) -> Option<InvitationGrant> {
+    let grant = chat.invitations.invitation_link_grant(invitation, now);
+    grant.filter(|grant| invitations::has_free_place(chat, grant.id, None, now))
+}
+
+/// Returns what this invitation or link allows, if somebody could still use it. `account` is the one that waits for its reader.
+pub(crate) fn open_invitation(
+    chat: &ChatState,
+    invitation: &str,
+    account: Option<Index>,
+    now: WallTime,
+) -> Option<InvitationGrant> {
     let Some((signed, ..)) = chat.accounts.session_key().and_then(|key| key.read_invitation(invitation))
     else {
-        return chat.invitations.invitation_link_grant(invitation, now).is_some();
+        return free_place_of_link(chat, invitation, now);
     };
     let key = signed.user.unwrap_or_default();
-    invitation_grant(chat, invitation, &Name { display: key.clone(), key }, now).is_some()
+    let name =
+        account.map_or_else(|| Name { display: key.clone(), key }, |user| chat.accounts.account_name(user));
+    invitation_grant(chat, invitation, &name, now)
 }
 
 /// Returns what the invitation allows that user, if it is valid for the name and unused.

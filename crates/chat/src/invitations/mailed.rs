@@ -4,6 +4,7 @@
 //! Before cluster version 5 they are only recorded, so that they can be listed and revoked after the upgrade.
 
 pub(crate) mod acceptance;
+pub(crate) mod places;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,7 +12,7 @@ use papo_protocol::clock::{WallTime, timestamp};
 use papo_protocol::log::{ErasableData, Index};
 use papo_protocol::operation::NoteInvitation;
 use papo_protocol::query::{MailDelivery, NamedInvitation};
-use papo_protocol::{INVITATION_LIFETIME, Refusal};
+use papo_protocol::{INVITATION_LIFETIME, Refusal, RegistrationRule};
 use serde::{Deserialize, Serialize};
 
 use self::acceptance::Acceptance;
@@ -209,6 +210,7 @@ pub(crate) fn is_invited_by_mail(chat: &ChatState, user: Index, now: WallTime) -
 /// The open invitations with ids above `after`: up to `limit` for newcomers, and as many for accounts.
 pub(super) fn mailed_invitations(
     chat: &ChatState,
+    flag: RegistrationRule,
     after: u64,
     limit: usize,
     now: WallTime,
@@ -217,7 +219,12 @@ pub(super) fn mailed_invitations(
     let first = after.saturating_add(1);
     let newcomers = all.by_mail.range(MailId::of_newcomer(first)..).map(|(id, _)| *id);
     let accounts = all.by_invitee.range((first, MailId::of_newcomer(0))..).map(|(_, id)| *id);
-    let describe = move |id| describe_mail(chat, id, now);
+    let describe = move |id| {
+        let description = describe_mail(chat, id, now)?;
+        let mail = all.get(id)?;
+        let obstacle = crate::invitations::obstacle_of_mail(chat, flag, mail.author, mail.link);
+        Some(NamedInvitation { obstacle: obstacle.map(|it| it.to_string()), ..description })
+    };
     let newcomers = newcomers.filter(|id| id.user == 0).filter_map(describe).take(limit);
     newcomers.chain(accounts.filter(|id| id.user != 0).filter_map(describe).take(limit))
 }
@@ -228,12 +235,13 @@ pub(super) fn awaited_newcomer(chat: &ChatState, entry: Index, now: WallTime) ->
 }
 
 /// Of the mails that give one invitee the same access, only the newest is listed.
+fn is_listed_mail(chat: &ChatState, id: MailId, mail: &MailedInvitation, now: WallTime) -> bool {
+    newest_open_mail(chat, mail.invitee, mail.link, now).is_some_and(|(newest, _)| newest == id)
+        && crate::invitations::awaits_addressee(chat, id, mail)
+}
+
 fn describe_mail(chat: &ChatState, id: MailId, now: WallTime) -> Option<NamedInvitation> {
-    let invitation = chat.invitations.mailed.get(id)?;
-    let (newest, _) = newest_open_mail(chat, invitation.invitee, invitation.link, now)?;
-    if newest != id || !crate::invitations::awaits_addressee(chat, id, invitation) {
-        return None;
-    }
+    let invitation = chat.invitations.mailed.get(id).filter(|mail| is_listed_mail(chat, id, mail, now))?;
     let newcomer = id.user == 0;
     let email =
         invitation.address.as_ref().map(|address| &*address.text).or_else(|| chat.accounts.email(id.user));
@@ -251,6 +259,7 @@ fn describe_mail(chat: &ChatState, id: MailId, now: WallTime) -> Option<NamedInv
         newcomer,
         link_id: invitation.link,
         guest: link.is_some_and(|grant| grant.guest_link().is_some()),
+        obstacle: None,
     })
 }
 

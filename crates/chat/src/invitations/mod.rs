@@ -8,6 +8,7 @@ pub(crate) mod link_holders;
 pub(crate) mod links;
 pub(crate) mod mailed;
 pub(crate) mod named;
+pub(crate) mod obstacles;
 pub(crate) mod operations;
 pub(crate) mod reads;
 pub(crate) mod setup_links;
@@ -31,8 +32,10 @@ pub(crate) use self::issuers::*;
 pub(crate) use self::link_holders::*;
 pub use self::links::*;
 pub use self::mailed::acceptance::*;
+pub use self::mailed::places::*;
 pub(crate) use self::mailed::*;
 pub use self::named::*;
+pub(crate) use self::obstacles::*;
 pub use self::setup_links::*;
 
 /// The state of this subject.

@@ -33,6 +33,6 @@ pub(super) fn alert_content(chat: &ChatState, id: MailId, outgoing: &OutgoingMai
     let successor = addresses.find(|other| other.set == id.entry);
     let is_repeated = successor.is_some_and(|next| next.text.eq_ignore_ascii_case(&address.text));
     let mut changes = chat.outbox.people.get(&id.user)?.alerts.get(&id.entry)?.clone();
-    changes.retain(|change| *change != AccountChange::Address || !is_repeated);
+    changes.retain(|change| change.kind != AccountChange::Address || !is_repeated);
     (!changes.is_empty()).then_some(MailContent::Alert { changes, time: outgoing.time })
 }

@@ -8,7 +8,7 @@ use papo_protocol::clock::WallTime;
 use papo_protocol::log::Index;
 
 use crate::outbox::{MailId, MailKind, OutgoingMail};
-use crate::{AccountChange, ChatState, Invitation, channels, credentials, invitations, mail, timekeeping};
+use crate::{ChatState, Invitation, ReportedChange, channels, credentials, invitations, mail, timekeeping};
 
 /// A mail to send. All names in it are users' text.
 #[derive(Clone, PartialEq, Eq)]
@@ -79,7 +79,7 @@ pub enum MailContent {
     /// That ways into the account have changed.
     Alert {
         /// Which of them.
-        changes: Vec<AccountChange>,
+        changes: Vec<ReportedChange>,
         /// When they did.
         time: WallTime,
     },

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use data_encoding::HEXLOWER;
 use papo_protocol::Refusal;
+use papo_protocol::accounts::address::repair;
 use papo_protocol::clock::WallTime;
 use papo_protocol::log::Index;
 
@@ -48,7 +49,7 @@ fn read_confirmation(chat: &ChatState, code: &str, now: WallTime) -> Option<Conf
     (now.as_nanos() < until.parse().ok()?).then_some(Confirmation {
         outgoing: MailId { entry: entry.parse().ok()?, user: user.parse().ok()? },
         invitation: invitation.parse().ok()?,
-        address: String::from_utf8(unhex(address)?).ok()?,
+        address: repair(&String::from_utf8(unhex(address)?).ok()?),
     })
 }
 

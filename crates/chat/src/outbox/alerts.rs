@@ -26,19 +26,28 @@ pub enum AccountChange {
     Login,
 }
 
+/// What an alert says of one way into an account.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ReportedChange {
+    /// Which of them has changed.
+    pub kind: AccountChange,
+    /// Whether the account has none of that kind afterwards.
+    pub is_removal: bool,
+}
+
 pub(crate) fn alert(
     chat: &mut ChatState,
     context: ApplyContext,
     user: Index,
     address: ErasableText,
-    changes: Vec<AccountChange>,
+    changes: Vec<ReportedChange>,
 ) {
     // In a chat that sends no mail, the mail would only keep the address from being erased.
     if !chat.outbox.is_on || context.is_imported || chat.accounts.is_removed(user) {
         return;
     }
     // An address that has an alert waiting also learns that it is replaced.
-    let is_last = changes.contains(&AccountChange::Address)
+    let is_last = changes.iter().any(|change| change.kind == AccountChange::Address)
         && chat.outbox.alerts_of(user).any(|(_, other)| *other == address);
     let waiting = &mut chat.outbox.recipient(user).alerts;
     if waiting.len() >= MAX_WAITING && !is_last {

@@ -15,7 +15,7 @@ use papo_protocol::log::{Index, Text};
 use papo_protocol::{MailLanguage, Refusal};
 use serde::{Deserialize, Serialize};
 
-use crate::AccountChange;
+use crate::ReportedChange;
 use crate::erasable_text::{ErasableText, Texts};
 use crate::operation::ApplyContext;
 
@@ -83,7 +83,7 @@ pub(crate) struct Recipient {
     /// The times of the last resets and confirmations.
     pub(crate) requests: Vec<WallTime>,
     /// What each waiting alert tells, by its entry.
-    pub(crate) alerts: BTreeMap<Index, Vec<AccountChange>>,
+    pub(crate) alerts: BTreeMap<Index, Vec<ReportedChange>>,
     /// A link that stops their mails works only if it was signed since this entry.
     pub(crate) stops_from: Index,
 }

@@ -11,7 +11,7 @@ use super::{AccessGrant, Recovery, insert, period_before};
 use crate::consequences::Act;
 use crate::erasable_text::ErasableText;
 use crate::operation::ApplyContext;
-use crate::{AccountChange, ChatState, outbox, recovery};
+use crate::{AccountChange, ChatState, ReportedChange, outbox, recovery};
 
 /// The ways into an account at one moment.
 pub(crate) struct WaysIn {
@@ -36,6 +36,20 @@ impl WaysIn {
             (AccountChange::Login, self.login != later.login),
         ];
         all.into_iter().filter_map(|(change, differs)| differs.then_some(change)).collect()
+    }
+
+    /// Whether the operation that has led to this moment has left the account without that way in.
+    fn lacks(&self, change: AccountChange, operation: &Operation) -> bool {
+        match change {
+            // An erased address stays as an empty text, and applying must not look at that.
+            AccountChange::Address => {
+                self.address.is_none()
+                    || matches!(operation, Operation::SetEmail(SetEmail { email: None, .. }))
+            }
+            AccountChange::Password => self.password.is_none(),
+            AccountChange::SecondFactor => !self.has_second_factor,
+            AccountChange::Login => self.login.is_none(),
+        }
     }
 }
 
@@ -128,7 +142,8 @@ pub(crate) fn note_in_recovery(
     let is_told = before.is_in_use && after.is_in_use && !before.is_address_suspended;
     let has_changed = !changes.is_empty() && !repeats_address(operation);
     if let Some(address) = before.address.filter(|_| is_told && has_changed) {
-        outbox::alert(chat, context, user, address, changes);
+        let report = |kind| ReportedChange { kind, is_removal: after.lacks(kind, operation) };
+        outbox::alert(chat, context, user, address, changes.into_iter().map(report).collect());
     }
 }
 
@@ -173,9 +188,7 @@ impl Recovery {
     ) -> Option<AccessGrant> {
         match change {
             AccountChange::Address => {
-                let is_erased = matches!(operation, Operation::SetEmail(SetEmail { email: None, .. }));
-                let is_chosen =
-                    after.address.is_some() && !is_erased && !self.is_vouched_for(operation, context);
+                let is_chosen = !after.lacks(change, operation) && !self.is_vouched_for(operation, context);
                 is_chosen.then_some(AccessGrant::Address)
             }
             AccountChange::Password => after.password.map(|_| AccessGrant::Password),

@@ -195,7 +195,7 @@ impl Writer<'_> {
             "invitation links (to end one: /revoke NUMBER):"
         );
         let lines = open.iter().map(
-            |OpenInvitation { id, invitation, by, expires, uses, used, guest_of, .. }| {
+            |OpenInvitation { id, invitation, by, expires, uses, used, guest_of, obstacle, .. }| {
                 let (by, invitation) = (clean::line(by), clean::line(invitation));
                 let used = uses.map_or_else(|| used.to_string(), |uses| format!("{used}/{uses}"));
                 let mut until = self.until(expires.as_deref().and_then(timestamp::parse));
@@ -203,6 +203,9 @@ impl Writer<'_> {
                     let channels: String =
                         channels.iter().flat_map(|it| [" #".to_owned(), clean::line(it)]).collect();
                     until += &say!(", para convidados:{channels}", ", for guests:{channels}");
+                }
+                if let Some(obstacle) = obstacle.as_deref().map(clean::line) {
+                    until += &say!(", não funciona agora ({obstacle})", ", does not work now ({obstacle})");
                 }
                 say!(
                     "{id}: de {by}, usos: {used}, {until}\n    {invitation}",

@@ -1,6 +1,6 @@
 //! `papo invite --all`: a table of invitations, for a mail merge.
 
-use std::io::stdout;
+use std::io::{Write, stdout};
 
 use papo_import::Chat;
 use papo_protocol::query::Person;
@@ -70,6 +70,8 @@ fn as_text(cell: &str) -> String {
 }
 
 fn print(rows: &[[String; 4]]) -> csv::Result<()> {
+    // Without a byte order mark, Excel reads the names in the code page of its system.
+    write!(stdout(), "\u{feff}")?;
     let mut table = csv::Writer::from_writer(stdout());
     rows.iter().try_for_each(|row| table.write_record(row))?;
     Ok(table.flush()?)

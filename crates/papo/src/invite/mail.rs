@@ -2,7 +2,8 @@
 
 use std::io::stdout;
 
-use papo_protocol::operation::MailInvitation;
+use papo_protocol::accounts::address;
+use papo_protocol::operation::{InvalidKey, MailInvitation};
 use papo_protocol::query::{DescribeMail, QueryReply};
 use papo_protocol::{MailLanguage, Refusal};
 use papo_service::stage::note;
@@ -18,7 +19,7 @@ pub(super) fn invite(
 ) -> Result<(), Failure> {
     let mut invitation = MailInvitation { language, ..MailInvitation::default() };
     match who {
-        Some(address) if address.contains('@') => invitation.email = Some(address.to_owned().into()),
+        Some(typed) if typed.contains('@') => invitation.email = Some(read_address(typed)?.into()),
         Some(name) => invitation.user = Some(name.into()),
         None => invitation.everybody = true,
     }
@@ -45,6 +46,11 @@ pub(super) fn invite(
         note(format_args!("Mails wait until this is corrected: {problem}"));
     }
     Ok(())
+}
+
+fn read_address(typed: &str) -> Result<String, Failure> {
+    address::parse(typed)
+        .map_err(|error| Failure::usage(format!("{typed:?} must be {}", InvalidKey::from(error).english)))
 }
 
 pub(crate) fn explain(name: &str, refusal: Refusal) -> String {

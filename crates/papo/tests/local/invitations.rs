@@ -29,7 +29,7 @@ fn everybody_whose_account_is_unused_gets_a_link_to_it() {
     let table = tool(&["invite", "--all", "--page-url=https://papo.example/team/"]);
     let rows: Vec<_> =
         table.lines().filter_map(|it| it.split_once(",https://papo.example/team/#convite=")).collect();
-    assert!(table.starts_with("name,display_name,email,link\n") && rows.len() == 42, "{table}");
+    assert!(table.starts_with("\u{feff}name,display_name,email,link\n") && rows.len() == 42, "{table}");
     for (user, cells) in
         [("ana", "ana,\"'=Lima, Ana\",ana@example.org"), ("gil", "gil,gil,"), ("p39", "p39,p39,")]
     {

@@ -1,5 +1,6 @@
 //! Who exists: people and bots.
 
+pub mod address;
 pub(super) mod admission;
 pub(super) mod credentials;
 pub(super) mod device_label;

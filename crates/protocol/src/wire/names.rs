@@ -243,7 +243,7 @@ fn joins(before: &[char], joiner: char, after: &[char]) -> bool {
 
 /// Whether a character is invisible (Unicode's Default_Ignorable_Code_Point), so that keys leave it out. Displayed
 /// names may contain some of these, because emoji need them.
-const fn is_ignorable(c: char) -> bool {
+pub(crate) const fn is_ignorable(c: char) -> bool {
     matches!(
         c,
         '\u{ad}'

@@ -7,6 +7,7 @@ import { confirm } from '../parts/dialog.js';
 import { field, section } from '../parts/forms.js';
 import { t } from '../settings.js';
 import { explain } from './complaint.js';
+import { addressInput } from './mail/address-input.js';
 import { addressButton } from './mail/settings.js';
 import { warning } from './page.js';
 import { View } from './view.js';
@@ -15,7 +16,7 @@ const texts = t.accounts.email;
 
 /** @param {import('../logic/client.js').Client} client @param {{user?: string, email?: string}} keys @returns {Promise<void>} */
 async function save(client, keys) {
-  await client.connection.ask('email', keys).catch(explain({ denied: t.logins.onlyOperator }));
+  await client.connection.ask('email', keys).catch(explain({ denied: t.logins.onlyOperator, bad_request: t.mail.invalid }));
   await client.people.fetch();
 }
 
@@ -25,7 +26,7 @@ export async function editEmail(client, user) {
   // Saving the empty field of an outdated list would erase the address.
   client.requireConnection();
   const [suspensions] = await Promise.all([fetchSuspensions(client), people.fetch()]);
-  const input = h('input', { name: 'address', type: 'email', value: people.get(user)?.email, maxLength: 254, autocomplete: 'off', autofocus: true });
+  const input = addressInput('address', { value: people.get(user)?.email, autocomplete: 'off', autofocus: true });
   const question = { title: texts.title(people.inFull(user)), text: people.get(user)?.unclaimed ? texts.claims : texts.whoSees, action: t.save };
   const fields = [!!suspensions.get(user)?.address && warning(t.logins.refusals.address_suspended), field(texts.label, input, texts.hint)];
   return ask(question, fields, () => save(client, { user, email: input.value || undefined })).isDone;

@@ -1,14 +1,13 @@
 /** The user's own second factor, in the settings. */
 import { button } from '../dom.js';
 import { ask } from '../parts/ask.js';
-import { openDialog } from '../parts/dialog.js';
 import { field, section } from '../parts/forms.js';
 import { passwordInput } from '../parts/inputs.js';
 import { askSession } from '../session.js';
 import { t } from '../settings.js';
 import { askCode } from './code.js';
 import { explain } from './complaint.js';
-import { factorSetup } from './factor-setup.js';
+import { openFactorSetup } from './factor-setup.js';
 import { View } from './view.js';
 
 const texts = t.tokens.factor;
@@ -22,7 +21,7 @@ export class FactorSettings extends View {
   build() {
     this.className = 'factor-settings';
     // Over the WebSocket, so that opening the settings does not count as a login.
-    this.#show(this.client.connection.ask('second_factor'));
+    this.keepCurrent(() => this.#isBusy || this.#show(this.client.connection.ask('second_factor')));
   }
 
   render() {
@@ -65,11 +64,7 @@ export class FactorSettings extends View {
   /** @returns {Promise<void>} once the dialog has closed */
   async #turnOn() {
     const proposal = await askSession('second_factor');
-    if (!proposal.secret) return;
-    const dialog = openDialog({ title: texts.title }, factorSetup(this.client.user, proposal, () => dialog.close()));
-    // A stray click must not take the recovery codes away.
-    dialog.addEventListener('mousedown', (event) => event.target === dialog && event.stopImmediatePropagation(), { capture: true });
-    await new Promise((resolve) => dialog.addEventListener('close', resolve));
+    if (proposal.secret) await openFactorSetup(this.client.user, proposal);
   }
 }
 

@@ -13,11 +13,17 @@ import { View } from './view.js';
 const MOST_CHANNELS = 50;
 /** A guest keeps the whole last day, in the administrator's time zone. */
 const END_OF_DAY = '23:59:59';
+/** How much longer a guest stays who is reactivated, unless the administrator chooses otherwise. In milliseconds. */
+const EXTENSION = 30 * 24 * 3600 * 1000;
 const texts = t.accounts.guest;
 const moment = timeFormat({ dateStyle: 'medium', timeStyle: 'short' });
 
 /** @param {string | undefined} until @returns {string} empty if the access has no end */
 export const endText = (until) => (until ? t.team.invite.until(moment.format(new Date(until))) : '');
+
+/** How many places of a link are taken. @param {import('./admin/invitations.js').Link} link @returns {string} */
+export const usageText = ({ used, uses, reserved }) =>
+  [t.team.invite.used(used, uses), reserved && t.logins.invitations.reserved(reserved)].filter(Boolean).join(' · ');
 
 const warning = () => h('p', { class: 'warning' }, icon('alert'), h('span', null, h('strong', null, texts.warningTitle), ' ', texts.warning));
 
@@ -70,5 +76,21 @@ export function editGuest(client, user) {
       .catch((failure) => Promise.reject(failure.reason === 'no_password' ? complaint(texts.noPassword) : failure));
     await client.people.fetch();
     client.notice(() => texts.isGuest(name, endText(until)));
+  }).isDone;
+}
+
+/**
+ * Reactivates a guest whose end date has passed. The new date is set first, because a reactivation removes the old one.
+ * @param {import('../logic/client.js').Client} client @param {string} user @param {Parameters<typeof ask>[0]} question
+ * @returns {Promise<boolean>}
+ */
+export function reactivateGuest(client, user, question) {
+  const end = endInput(new Date(Date.now() + EXTENSION).toISOString());
+  return ask(question, field(texts.end, end, texts.newEndHint), async () => {
+    const until = timeOn(end, END_OF_DAY);
+    await client.connection.ask('guest', { user, until });
+    await client.connection.ask('reactivate', { user });
+    client.people.refresh();
+    client.notice(() => texts.isGuest(client.people.inFull(user), endText(until)));
   }).isDone;
 }

@@ -1,6 +1,7 @@
 import { button, h, icon, iconButton } from '../dom.js';
 import { REFUSALS } from '../logic/diagnosis.js';
 import { codeIn, readInvitation } from '../logic/invitation.js';
+import { withoutInvisible } from '../logic/mail/addresses.js';
 import { isolate } from '../logic/names.js';
 import { newId } from '../logic/outbox.js';
 import { field } from '../parts/forms.js';
@@ -39,6 +40,14 @@ const MISTAKEN = { wrong_password: 'password', weak_password: 'password', invita
 /** Whether the form is for an existing account and its present password. @param {Mode} mode @returns {boolean} */
 const isLogin = (mode) => mode === 'login' || mode === 'setupLogin';
 
+/** @param {{reason: string}} failure @param {Mode} mode @returns {{reason?: string, description?: string}} */
+function explained(failure, mode) {
+  if (mode === 'setup' && SETUP_REFUSALS[failure.reason]) return complaint(SETUP_REFUSALS[failure.reason]);
+  // A deactivation erases the password. So nothing tells a former guest from a stranger, who must not learn of the account.
+  if (mode === 'login' && failure.reason === 'wrong_password') return complaint(`${t.errorText(failure)} ${t.logins.endedAccess}`);
+  return failure;
+}
+
 /** For what fails after the login, when the form is gone. @param {{reason?: string}} failure */
 const showFailure = (failure) => showNotice(t.errorText(failure));
 
@@ -65,6 +74,8 @@ export class LoginForm extends HTMLElement {
   #invitation = readInvitation(this.#code);
   /** Whether the invitation in the address is known or likely to be refused. */
   #isSpent = this.#invitation.hasExpired || this.#invitation.isReset;
+  /** Whether the chat has said so. */
+  #hasEnded = false;
   /** How the visit to the provider that has led here has ended. */
   #outcome = takeOutcome();
   /** The title for an invited person, once the team's name is known. */
@@ -106,18 +117,20 @@ export class LoginForm extends HTMLElement {
   async #greet() {
     const { team, ended, user } = await askGreeting(this.#code);
     if (ended && this.#invitation.isReset) return this.#showMailForm(true);
-    if (!this.current) this.#followMail(ended, user);
+    if (!this.current) this.#followInvitation(ended, user);
+    else if (ended === 'invitation_used') this.#showEnded();
     if (!team) return;
     this.#welcome = t.setup.join(isolate(team));
     this.querySelector('h1.invited')?.replaceChildren(this.#welcome);
   }
 
-  /** Adapts the form to what has happened since an invitation was mailed. @param {string} [ended] @param {string} [user] who has an account by now */
-  #followMail(ended, user) {
+  /** Adapts the form to what has happened since an invitation was made. @param {string} [ended] @param {string} [user] who has an account by now */
+  #followInvitation(ended, user) {
     if (ended === 'address_taken') {
       this.note = t.mail.invite.hasAccount;
       this.#show('login');
     } else if (ended) {
+      this.#showEnded();
       this.#complain({ reason: ended });
     } else if (user) {
       this.user = user;
@@ -126,19 +139,33 @@ export class LoginForm extends HTMLElement {
     }
   }
 
+  /** Takes back the welcome, and keeps what is typed. */
+  #showEnded() {
+    this.#hasEnded = this.#isSpent = true;
+    const heading = this.querySelector('h1.invited');
+    if (!heading) return;
+    if (!this.#invitation.hasExpired) heading.replaceChildren(t.logins.invitations.ended);
+    const field = this.querySelector('[name=invitation]')?.closest('.field');
+    if (!field && this.current) return this.#showCurrent(this.current);
+    this.querySelector('h1 + .hint')?.remove();
+    field?.removeAttribute('hidden');
+    this.querySelector('.others')?.replaceWith(this.#others(this.#invitedMode));
+  }
+
   /** @param {Session} current */
   #showCurrent(current) {
     const onsubmit = async (/** @type {SubmitEvent} */ event) => {
       event.preventDefault();
       proceed.disabled = true;
-      await this.#addChannels(current, this.#code).catch(showFailure);
+      if (!this.#hasEnded) await this.#addChannels(current, this.#code).catch(showFailure);
       this.#finish(current);
     };
     const name = isolate(current.user);
-    const { guestHint, join } = t.logins.invitations;
-    const [title, hint, action] = current.guest ? [t.login.invited, guestHint, join] : [t.login.alreadyIn, t.login.alreadyInHint, t.login.continueAs];
+    const { guestHint, join, ended, notForGuest } = t.logins.invitations;
+    const [title, hint, action] = !current.guest ? [t.login.alreadyIn, t.login.alreadyInHint(name), t.login.continueAs]
+      : this.#hasEnded ? [ended, notForGuest, t.login.continueAs] : [t.login.invited, guestHint(name), join];
     const proceed = h('button', { class: 'primary', type: 'submit' }, action(name));
-    this.#frame(h('form', { onsubmit }, h('h1', null, title), h('p', { class: 'hint' }, hint(name)), proceed,
+    this.#frame(h('form', { onsubmit }, h('h1', { class: current.guest ? 'invited' : null }, title), h('p', { class: 'hint' }, hint), proceed,
       button(t.login.anotherAccount, () => this.#show('invited'))));
     proceed.focus();
   }
@@ -190,11 +217,12 @@ export class LoginForm extends HTMLElement {
       password.type = password.type === 'password' ? 'text' : 'password';
       reveal.setAttribute('aria-pressed', String(password.type === 'text'));
     }, { 'aria-pressed': 'false' });
-    const hasExpired = isInvited && this.#invitation.hasExpired;
+    const hasEnded = isInvited && (this.#hasEnded || this.#invitation.hasExpired);
+    const endedTitle = this.#invitation.hasExpired ? t.login.expired : t.logins.invitations.ended;
     this.#frame(
       h('form', { noValidate: true, onsubmit: (/** @type {SubmitEvent} */ event) => this.#submit(event, mode) },
-        h('h1', { class: isInvited ? 'invited' : null }, hasExpired ? t.login.expired : (isInvited && this.#welcome) || title),
-        hint && h('p', { class: 'hint' }, hasExpired ? t.login.expiredHint : hint),
+        h('h1', { class: isInvited ? 'invited' : null }, hasEnded ? endedTitle : (isInvited && this.#welcome) || title),
+        hint && h('p', { class: 'hint' }, hasEnded ? t.login.expiredHint : hint),
         mode === 'register' && this.isEmpty && commandHint(t.setup.emptyChat),
         (!isNew || mode === 'register' || mode === 'setup' || (mode === 'invited' && arePasswordsOff())) && ssoLink(),
         asksInvitation && invitation,
@@ -236,7 +264,8 @@ export class LoginForm extends HTMLElement {
     const code = mode === 'setup' || mode === 'reset' ? this.#code : codeIn(invitation);
     // Without a code, a mistyped name would become a new account.
     if (mode === 'forgotten' && !code) return this.#complain({ description: t.login.resetHint, reason: 'missing' });
-    const attempt = { user: user.trim(), password, register: !isLogin(mode), ...(code && { invitation: code }), ...(factor && { code: factor }) };
+    const account = (user.includes('@') ? withoutInvisible(user) : user).trim();
+    const attempt = { user: account, password, register: !isLogin(mode), ...(code && { invitation: code }), ...(factor && { code: factor }) };
     const text = JSON.stringify(attempt);
     if (this.#attempt.text !== text) this.#attempt = { text, id: newId() };
     const submit = /** @type {HTMLButtonElement} */ (form.querySelector('[type=submit]'));
@@ -256,12 +285,12 @@ export class LoginForm extends HTMLElement {
       if (mode === 'reset' && error.reason === 'invitation_used') return this.#showMailForm(true);
       // Being asked for a code is no mistake.
       if (error.reason === 'code_required' && factor === undefined) form.querySelector('[role=alert]')?.before(codeField());
-      else this.#complain(mode === 'setup' && SETUP_REFUSALS[error.reason] ? complaint(SETUP_REFUSALS[error.reason]) : error);
+      else this.#complain(explained(error, mode));
       submit.disabled = false;
       // After a refusal, the next attempt needs a new id, since the old id would get the same answer.
       if (error.status < 500) this.#attempt.text = '';
       if (error.reason === 'invitation_used') {
-        this.#isSpent = true;
+        this.#showEnded();
         this.querySelector('.others')?.replaceWith(this.#others(mode));
       }
       const mistaken = /** @type {HTMLInputElement | null} */ (form.elements.namedItem(isAboutCode(error) ? 'code' : MISTAKEN[error.reason] ?? 'user'));

@@ -1,9 +1,10 @@
 /** What administrators do with an account. */
-import { h, redraw } from '../dom.js';
+import { button, h, redraw } from '../dom.js';
 import { isolate } from '../logic/names.js';
 import { fetchSuspensions } from '../logic/suspensions.js';
 import { ask } from '../parts/ask.js';
 import { confirm, openDialog } from '../parts/dialog.js';
+import { holdOpen } from '../parts/hold-open.js';
 import { row } from '../parts/row.js';
 import { reportFailure } from '../parts/submission.js';
 import { askSession } from '../session.js';
@@ -14,7 +15,7 @@ import { withCode } from './code.js';
 import { explain } from './complaint.js';
 import { twinWarnings } from './doubles.js';
 import { editEmail } from './email.js';
-import { editGuest, endText } from './guests.js';
+import { editGuest, endText, reactivateGuest } from './guests.js';
 import { drawHandover } from './handover.js';
 import { whyNoInvitation } from './invitations-page.js';
 import { inviteAccount } from './mail/invitations.js';
@@ -199,10 +200,12 @@ async function deactivate(client, user) {
 /** @type {Action} */
 async function reactivate(client, user) {
   const [name, texts] = [client.people.inFull(user), t.accounts.reactivate];
-  const { sso, by_operator, email } = client.people.get(user) ?? {};
+  const { sso, by_operator, email, guest_until } = client.people.get(user) ?? {};
   const login = sso ? 'bySso' : by_operator ? 'byOperator' : 'byLink';
   const question = { title: texts.title(name), text: `${texts.text} ${texts[login]}`, action: t.team.manage.readmit, isSafe: true };
-  if (!(await askAndSend(client, question, 'reactivate', { user }, texts.done(name)))) return false;
+  const hasEnded = !!guest_until && Date.parse(guest_until) <= Date.now();
+  const isDone = hasEnded ? reactivateGuest(client, user, question) : askAndSend(client, question, 'reactivate', { user }, texts.done(name));
+  if (!(await isDone)) return false;
   if (login !== 'byLink') return true;
   const canMail = !!email && !!client.mail.state.enabled;
   return (canMail && await inviteAccount(client, user)) || showLink('reset')(client, user);
@@ -221,7 +224,9 @@ const showLink = (purpose) => async (client, user) => {
   const texts = t.team.manage;
   const dialog = openDialog({ title: texts[purpose], kind: 'small' }, h('p', null, texts.linkText(client.people.inFull(user))),
     client.people.get(user)?.sso && warning(t.logins.passwords.disconnects),
-    sharedLink('personal-link', texts.link, invitation));
+    sharedLink('personal-link', texts.link, invitation),
+    h('div', { class: 'buttons' }, button(t.tokens.done, () => dialog.close(), 'primary', { name: 'done' })));
+  holdOpen(dialog);
   // The dialog below must close last, or the focus would have no place to return to.
   return new Promise((resolve) => dialog.addEventListener('close', () => resolve(true)));
 };

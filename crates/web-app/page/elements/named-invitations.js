@@ -33,12 +33,24 @@ export class NamedInvitations extends View {
   render() {
     const all = this.#invitations;
     this.hidden = !all.length;
-    const found = this.typed ? search(all, this.typed, ({ user, email = '' }) => `${user} ${email}`) : all;
-    return [section({ title: texts.title },
-      (all.length > SHOWN || this.typed) && keep('filter', filterField(this, t.admin.people.search)),
-      rowList(found.slice(0, SHOWN).map((invitation) => this.#draw(invitation))),
-      found.length > SHOWN && h('p', { class: 'hint' }, t.about.more(found.length - SHOWN)),
-      !found.length && h('p', { class: 'hint' }, t.people.nothing))];
+    const found = this.typed ? search(all, this.typed, ({ user, email }) => [user, email]) : all;
+    const [active, blocked] = [found.filter(({ obstacle }) => !obstacle), found.filter(({ obstacle }) => obstacle)];
+    const hasFilter = all.length > SHOWN || !!this.typed;
+    return [
+      (hasFilter || active.length > 0) && section({ title: texts.title },
+        hasFilter && keep('filter', filterField(this, t.admin.people.search)),
+        this.#list(active),
+        !active.length && h('p', { class: 'hint' }, t.people.nothing)),
+      blocked.length > 0 && section({ title: texts.blocked }, this.#list(blocked)),
+    ];
+  }
+
+  /** @param {Invitation[]} invitations @returns {import('../dom.js').Child[]} */
+  #list(invitations) {
+    return [
+      rowList(invitations.slice(0, SHOWN).map((invitation) => this.#draw(invitation))),
+      invitations.length > SHOWN && h('p', { class: 'hint' }, t.about.more(invitations.length - SHOWN)),
+    ];
   }
 
   /** @returns {Promise<void>} */
@@ -58,7 +70,7 @@ export class NamedInvitations extends View {
 
   /** @param {Invitation} invitation @returns {import('../dom.js').Child[]} */
   #draw(invitation) {
-    const { id, user, by, admin, until, mail, email, newcomer, guest } = invitation;
+    const { id, user, by, admin, until, mail, email, newcomer, guest, obstacle } = invitation;
     const { client } = this;
     const { invite } = t.team;
     const name = newcomer ? isolate(email ?? t.mail.invite.unknownAddress) : client.people.inFull(client.people.get(user)?.user ?? user);
@@ -68,10 +80,12 @@ export class NamedInvitations extends View {
     });
     const resend = () => client.attempt(sendAgain(client, invitation).finally(() => this.#fetch()));
     const facts = [!newcomer && email && isolate(email), texts.by(by ? client.people.inSentence(by) : ''), admin && t.team.people.admin, invite.until(momentText(until))];
+    if (obstacle) facts.unshift(texts.obstacles[obstacle] ?? obstacle);
     const delivery = mail && [h('span', { class: `mail-${mail}` }, t.mail.invite.delivery[mail]), ' · '];
     return [
       row({ symbol: mail ? 'mail' : 'personAdd', title: name, tags: guestTag(guest), detail: h('span', null, delivery, facts.filter(Boolean).join(' · ')) }),
-      email && client.mail.state.enabled && button(t.mail.invite.again, resend, 'quiet', { name: 'send-again', 'aria-label': `${t.mail.invite.again}: ${name}` }),
+      email && !obstacle && client.mail.state.enabled
+        && button(t.mail.invite.again, resend, 'quiet', { name: 'send-again', 'aria-label': `${t.mail.invite.again}: ${name}` }),
       button(invite.revoke, revoke, 'danger quiet', { name: 'revoke-named', 'aria-label': texts.revoke(name) }),
     ];
   }

@@ -4,6 +4,7 @@ import { isolate } from '../logic/names.js';
 import { curlForToken } from '../logic/tokens.js';
 import { confirm, openDialog } from '../parts/dialog.js';
 import { field, form } from '../parts/forms.js';
+import { holdOpen } from '../parts/hold-open.js';
 import { row } from '../parts/row.js';
 import { addressOfPage } from '../route.js';
 import { askSession } from '../session.js';
@@ -154,5 +155,6 @@ export function showSecret({ title, warning, label, secret, command, commandLabe
   for (const input of fields.flatMap((one) => [...one.querySelectorAll('input')])) input.autocomplete = 'off';
   const dialog = openDialog({ title }, drawSecretWarning(warning), ...fields,
     h('p', { class: 'hint' }, usage), extra, h('div', { class: 'buttons' }, button(t.tokens.done, () => dialog.close(), 'primary', { name: 'done' })));
+  holdOpen(dialog);
   fields[0].querySelector('button')?.focus();
 }

@@ -15,7 +15,7 @@ export function readInvitation(code) {
 /**
  * As the service `named_invitations` reports it.
  * @typedef {{id: number, user: string, by?: string, admin?: boolean, until: string, mail?: 'waiting' | 'sent' | 'refused', email?: string,
- *   newcomer?: boolean, link_id?: number, guest?: boolean}} Invitation
+ *   newcomer?: boolean, link_id?: number, guest?: boolean, obstacle?: string}} Invitation
  */
 
 /** All open invitations for one name or address. @param {import('./client.js').Client} client @returns {Promise<Invitation[]>} */

@@ -49,6 +49,9 @@ impl Consequences for SetEmail {
     }
 
     fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        if context.chat.cluster.rules().audits_all_addresses() {
+            return Some(context.own_act(AuditAction::ChangeAddress));
+        }
         let edit = context.unless_personal(context.own_act(AuditAction::EditAccount));
         edit.or_else(|| context.own_change(AuditAction::ChangeAddress))
     }

@@ -1,6 +1,7 @@
 use std::borrow::Cow;
 
 use papo_protocol::Refusal;
+use papo_protocol::accounts::address;
 use papo_protocol::clock::timestamp;
 use papo_protocol::log::Index;
 use papo_protocol::query::{AccountInfo, AccountPage, Accounts, PAGE_BYTES, QueryReply};
@@ -46,7 +47,10 @@ pub(crate) fn account_fits(query: &Accounts, chat: &ChatState, id: PersonId, use
         && query.account.as_ref().is_none_or(|it| it == chat.accounts.names.display(user))
         && query.user_name.as_ref().is_none_or(|it| is_same_user_name(it, chat.accounts.user_name(user)))
         && query.external_id.as_deref().is_none_or(|it| Some(it) == external_id)
-        && query.email.as_ref().is_none_or(|it| is_same_address(it, chat.accounts.email(user)))
+        && query
+            .email
+            .as_ref()
+            .is_none_or(|it| is_same_address(&address::repair(it), chat.accounts.email(user)))
 }
 
 pub(super) fn describe(chat: &ChatState, id: PersonId, user: Index) -> AccountInfo {

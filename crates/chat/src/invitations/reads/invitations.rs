@@ -29,6 +29,9 @@ impl QueryRule for Invitations {
             expires: (link.until != WallTime::NEVER).then(|| timestamp::format(link.until)),
             uses: link.uses,
             used: link.used,
+            reserved: Some(invitations::reserved_places(chat, id, asker.time)).filter(|count| *count > 0),
+            obstacle: invitations::obstacle_of_link(chat, self.registration_flag, id, asker.time)
+                .map(|it| it.to_string()),
             guest_of: link.guest_of.as_ref().map(|_| {
                 invitations::channels_of_link(chat, link).map(|id| chat.channels.present_name(id)).collect()
             }),

@@ -22,6 +22,14 @@ fn require_stranger(chat: &ChatState, address: &str) -> Result<(), Refusal> {
     }
 }
 
+/// Leaves a link that has ended, or is not the author's to give, to the log.
+fn require_place(chat: &ChatState, author: Index, link: u64, address: &str) -> Result<(), Refusal> {
+    let invitee = chat.invitations.mailed.invitee_at(address);
+    let is_full = invitations::may_pass_on_link(chat, author, link)
+        && !invitations::has_free_place(chat, link, invitee, timekeeping::wall_time(chat));
+    if is_full { Err(Refusal::NoFreePlace) } else { Ok(()) }
+}
+
 impl Rule for MailInvitation {
     fn use_state(&mut self, chat: &ChatState) {
         self.repeats = self.address().and_then(|address| chat.invitations.mailed.invitee_at(address));
@@ -33,6 +41,7 @@ impl Rule for MailInvitation {
         }
         if let Some(address) = self.address() {
             require_stranger(chat, address)?;
+            self.link_id.map_or(Ok(()), |link| require_place(chat, author, link, address))?;
         }
         if let Some(name) = self.user.as_ref().and_then(NameRef::name) {
             invitations::require_invitable(chat, name)?;

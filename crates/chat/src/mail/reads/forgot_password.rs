@@ -18,7 +18,7 @@ pub fn reset_note(
     name: Option<&Name>,
     now: WallTime,
 ) -> Option<NoteMail> {
-    let mut people: Vec<_> = chat.accounts.accounts_with_address(query.account.trim()).collect();
+    let mut people: Vec<_> = chat.accounts.accounts_with_address(&query.account).collect();
     let named = name.and_then(|name| chat.accounts.user_names().find_listed(name));
     people.extend(named.filter(|user| chat.accounts.email(*user).is_some() && !people.contains(user)));
     people.retain(|user| {

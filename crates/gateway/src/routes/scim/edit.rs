@@ -1,5 +1,6 @@
 //! What the body of a POST, PUT or PATCH makes of a user. Attributes that Papo does not keep, such as passwords, are ignored.
 
+use papo_protocol::accounts::address;
 use serde_json::Value;
 
 use super::error::Error;
@@ -163,7 +164,7 @@ impl User {
     }
 
     fn set_email(&mut self, email: &Value) -> Result<(), Error> {
-        self.email = text("emails.value", member(email, "value"))?;
+        self.email = text("emails.value", member(email, "value"))?.map(|value| address::repair(&value));
         // Without the defaults, so that writing what was read is no change.
         self.attributes.email_type = text("emails.type", member(email, "type"))?.filter(|kind| kind != WORK);
         self.attributes.email_primary = boolean("emails.primary", member(email, "primary"))?.filter(|it| !it);

@@ -1,9 +1,10 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::accounts::address;
 use crate::consequences::{ConflictKey, Effects};
 use crate::log::{NameKind, NameRef, Text};
-use crate::operation::invalid::{InvalidKey, normalize_line, require};
+use crate::operation::invalid::InvalidKey;
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
 /// Sets or erases the e-mail address of an account. Everybody can erase their own. Anything else needs the right to invite that name,
@@ -12,7 +13,8 @@ use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 pub struct SetEmail {
     /// The account; the author's if absent.
     pub user: Option<NameRef>,
-    /// The address. Without it, the present one is erased.
+    /// The address. Without it, the present one is erased. As from every address, invisible characters and the punctuation around it
+    /// are removed.
     pub email: Option<Text>,
 }
 
@@ -31,8 +33,8 @@ impl OperationHandler for SetEmail {
         }
     }
 
-    fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
-        check_address(&mut self.email)
+    fn check(&mut self, is_restored: bool) -> Result<(), InvalidKey> {
+        address::check_key(&mut self.email, is_restored)
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -47,15 +49,4 @@ impl OperationHandler for SetEmail {
         // An address decides who gets an account.
         if user == author { effects } else { effects.allowed_by(ConflictKey::Role.of_user(author)) }
     }
-}
-
-pub(crate) fn check_address(email: &mut Option<Text>) -> Result<(), InvalidKey> {
-    normalize_line(email);
-    email.take_if(|email| email.is_empty());
-    let is_valid = email.as_ref().and_then(Text::as_str).is_none_or(|email| {
-        let has_parts =
-            email.split_once('@').is_some_and(|(local, domain)| !local.is_empty() && !domain.is_empty());
-        has_parts && email.len() <= 254 && !email.contains([' ', '<', '>'])
-    });
-    require(is_valid, "email", "um endereço como nome@example.org", "an address such as name@example.org")
 }

@@ -7,6 +7,8 @@ use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
 /// Lets a deactivated account back in, with its memberships and its single sign-on. Its password, sessions, tokens and role stay
 /// ended. The author is an administrator or an operator.
+///
+/// A guest's end date that has passed is removed. To keep their access limited, first set a later one with `guest`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct Reactivate {
     /// The account.

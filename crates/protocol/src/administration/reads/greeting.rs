@@ -3,6 +3,7 @@ use std::fmt;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::RegistrationRule;
 use crate::query::{Audience, QueryFacts, QueryHandler};
 
 /// Tells a gateway what its login page may show to somebody who has no session.
@@ -12,6 +13,9 @@ pub struct Greet {
     /// The code of the invitation or the setup link that the visitor has opened.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub link: Option<String>,
+    /// The servidor's `--registration`. Set by the servidor.
+    #[serde(skip)]
+    pub registration_flag: RegistrationRule,
 }
 
 impl Greet {
@@ -19,8 +23,8 @@ impl Greet {
     pub const WIRE_NAME: &str = "greeting";
 
     /// The request.
-    pub const fn new(link: Option<String>) -> Self {
-        Self { link }
+    pub fn new(link: Option<String>) -> Self {
+        Self { link, ..Self::default() }
     }
 }
 
@@ -39,7 +43,7 @@ pub struct Greeting {
     /// The name of the team. Only the holder of a link that still works is told.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub team: Option<String>,
-    /// For a setup link, a reset link or a mailed invitation that no longer works: the reason with which it would be refused.
+    /// For a link that does not work: the reason with which it would be refused.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ended: Option<String>,
     /// Whether somebody who has forgotten their password can ask for a mail.

@@ -1,6 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::accounts::address;
 use crate::accounts::directory::fold_user_name;
 use crate::accounts::traces::Trace;
 use crate::query::{Audience, Limit, QueryFacts, QueryHandler};
@@ -89,6 +90,6 @@ impl Accounts {
     pub fn indexed_text(&self) -> Option<String> {
         let name = self.account.as_deref().or(self.user_name.as_deref()).map(fold_user_name);
         name.or_else(|| self.external_id.as_deref().map(|id| Trace::ExternalId.of(id)))
-            .or_else(|| self.email.as_deref().map(|address| Trace::Address.of(address)))
+            .or_else(|| self.email.as_deref().map(|email| Trace::Address.of(&address::repair(email))))
     }
 }

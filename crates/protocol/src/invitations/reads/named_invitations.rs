@@ -1,6 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::RegistrationRule;
 use crate::invitations::mailed::MailDelivery;
 use crate::query::{Audience, QueryFacts, QueryHandler};
 
@@ -10,6 +11,9 @@ pub struct NamedInvitations {
     /// The `next` of the page before.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub after: Option<u64>,
+    /// The servidor's `--registration`. Set by the servidor.
+    #[serde(skip)]
+    pub registration_flag: RegistrationRule,
 }
 
 /// A page of invitations.
@@ -51,6 +55,10 @@ pub struct NamedInvitation {
     /// Whether that link is for guests.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub guest: bool,
+    /// Why it is refused at present: `registration_closed`, `passwords_off`, or `account_protected` if only an operator may
+    /// invite that person now. It works again when that changes, unless it is revoked.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub obstacle: Option<String>,
 }
 
 impl QueryHandler for NamedInvitations {

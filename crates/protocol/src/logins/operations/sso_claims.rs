@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::accounts::operations::email::check_address;
+use crate::accounts::address;
 use crate::consequences::{ConflictKey, Effects};
 use crate::credentials::identities::check_identity;
 use crate::log::{NameRef, Text};
@@ -65,8 +65,8 @@ impl OperationHandler for SsoClaims {
     }
 
     /// An odd claim is left out, because it must keep nobody from logging in.
-    fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
-        if check_address(&mut self.0.email).is_err() {
+    fn check(&mut self, is_restored: bool) -> Result<(), InvalidKey> {
+        if address::check_key(&mut self.0.email, is_restored).is_err() {
             self.0.email = None;
         }
         let is_odd = |text: &str| !(1..=512).contains(&text.len()) || text.contains(char::is_control);

@@ -1,6 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::accounts::address;
 use crate::consequences::{ConflictKey, Effects};
 use crate::log::{NameRef, Text};
 use crate::operation::invalid::InvalidKey;
@@ -36,8 +37,8 @@ impl OperationHandler for SsoEmail {
         }
     }
 
-    fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
-        crate::accounts::operations::email::check_address(&mut self.email)
+    fn check(&mut self, is_restored: bool) -> Result<(), InvalidKey> {
+        address::check_key(&mut self.email, is_restored)
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {

@@ -3,7 +3,7 @@ use std::hash::{Hash, Hasher};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::accounts::operations::email::check_address;
+use crate::accounts::address;
 use crate::consequences::Effects;
 use crate::log::{Index, NameKind, NameRef, Text};
 use crate::mail::MailLanguage;
@@ -17,8 +17,8 @@ use crate::operation::{Field, InvalidKey, OperationFacts, OperationHandler, Requ
 pub struct MailInvitation {
     /// The address of a newcomer, who chooses their own name.
     pub email: Option<Text>,
-    /// With `email`: the id of an invitation link, such as one for guests, of which the mail gives one place. Without it, the mail admits
-    /// one member.
+    /// With `email`: the id of an invitation link, such as one for guests, of which the mail reserves one place. Without it, the mail
+    /// admits one member.
     pub link_id: Option<u64>,
     /// An imported or provisioned account that nobody has used, or a reactivated one. The mail goes to its address.
     pub user: Option<NameRef>,
@@ -66,8 +66,8 @@ impl OperationHandler for MailInvitation {
         user.chain(self.email.iter_mut().map(|email| Field::Text("email", email))).collect()
     }
 
-    fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
-        check_address(&mut self.email)?;
+    fn check(&mut self, is_restored: bool) -> Result<(), InvalidKey> {
+        address::check_key(&mut self.email, is_restored)?;
         let given = [self.email.is_some(), self.user.is_some(), self.everybody];
         require(
             given.iter().filter(|is_given| **is_given).count() == 1,

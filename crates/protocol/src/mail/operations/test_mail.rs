@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::accounts::operations::email::check_address;
+use crate::accounts::address;
 use crate::consequences::Effects;
 use crate::log::{NameRef, Text};
 use crate::mail::MailLanguage;
@@ -36,8 +36,8 @@ impl OperationHandler for TestMail {
         self.email.iter_mut().map(|email| Field::Text("email", email)).collect()
     }
 
-    fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
-        check_address(&mut self.email)
+    fn check(&mut self, is_restored: bool) -> Result<(), InvalidKey> {
+        address::check_key(&mut self.email, is_restored)
     }
 
     fn effects(&self, _: &NameRef) -> Effects {

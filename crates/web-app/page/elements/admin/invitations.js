@@ -4,7 +4,7 @@ import { confirm } from '../../parts/dialog.js';
 import { field, form, section } from '../../parts/forms.js';
 import { t } from '../../settings.js';
 import { complaint } from '../complaint.js';
-import { endText, GuestOptions } from '../guests.js';
+import { endText, GuestOptions, usageText } from '../guests.js';
 import { whyNoInvitation } from '../invitations-page.js';
 import { mailInvitationsLink } from '../mail/invitations.js';
 import { NamedInvitations } from '../named-invitations.js';
@@ -15,11 +15,10 @@ import { View } from '../view.js';
 /** @typedef {import('../../logic/client.js').Client} Client */
 /**
  * An open link, as the service `invitations` reports it.
- * @typedef {{id: number, invitation: string, by: string, expires?: string, uses?: number, used: number, guest_of?: string[], guest_until?: string}} Link
+ * @typedef {{id: number, invitation: string, by: string, expires?: string, uses?: number, used: number, reserved?: number,
+ *   guest_of?: string[], guest_until?: string, obstacle?: string}} Link
  */
 
-/** How often the links are fetched while they are shown, in milliseconds. */
-const PAUSE = 5000;
 const DAY = 24 * 3600;
 /** The lifetimes to choose from, in days. A link with 0 never expires. */
 const LIFETIMES = [1, 7, 30, 0];
@@ -31,30 +30,25 @@ class Links extends View {
   #note = t.loading;
   /** The invitation for one name that was just created. It cannot be shown again later. */
   #personal = '';
-  /** @type {ReturnType<typeof setInterval> | undefined} */
-  #timer;
 
   build() {
-    this.#timer = setInterval(() => document.hidden || this.#fetch(), PAUSE);
-    this.#fetch();
-  }
-
-  disconnectedCallback() {
-    super.disconnectedCallback();
-    clearInterval(this.#timer);
+    this.keepCurrent(() => this.#fetch());
   }
 
   render() {
     const { client } = this;
     const texts = t.team.invite;
     const notice = loopbackNotice(() => this.update());
-    const links = [...this.#links].reverse().map((link) => this.#draw(link));
+    const links = [...this.#links].reverse();
+    const [active, blocked] = [links.filter(({ obstacle }) => !obstacle), links.filter(({ obstacle }) => obstacle)];
+    const list = (/** @type {Link[]} */ some) => h('ul', { class: 'links' }, some.map((link) => this.#draw(link)));
     return [
       notice && keep('notice', notice),
       section({ title: texts.linkTitle, hint: texts.linkHint },
         keep('link', this.#linkForm()),
         mailInvitationsLink(client),
-        section({ title: texts.open, level: 'h3' }, h('p', { class: 'hint', role: 'status' }, this.#note), h('ul', { class: 'links' }, links))),
+        section({ title: texts.open, level: 'h3' }, h('p', { class: 'hint', role: 'status' }, this.#note), list(active)),
+        blocked.length > 0 && section({ title: t.logins.invitations.blockedLinks, level: 'h3' }, list(blocked))),
       section({ title: texts.namedTitle, hint: texts.namedHint },
         keep('named', this.#namedForm()),
         this.#personal && linkField('personal-link', t.team.manage.link, this.#personal)),
@@ -66,7 +60,7 @@ class Links extends View {
   async #fetch() {
     try {
       this.#links = (await this.client.connection.ask('invitations')).invitations;
-      this.#note = this.#links.length ? '' : t.team.invite.none;
+      this.#note = this.#links.some(({ obstacle }) => !obstacle) ? '' : t.team.invite.none;
       await /** @type {NamedInvitations | null} */ (this.querySelector('papo-named-invitations'))?.refresh();
     } catch (/** @type {any} */ failure) {
       this.#note = t.errorText(failure);
@@ -115,7 +109,7 @@ class Links extends View {
       const user = personIn(name.value);
       await this.client.connection.beforeWrite(() => people.fetch().then(() => people.learn([user])));
       const person = people.get(user);
-      if (person?.bot) throw complaint(t.logins.refusals.not_a_person);
+      if (person?.bot) throw complaint(t.names.takenBy.bot);
       // Whoever got the link could take over that account.
       if (person && (!person.unclaimed || person.removed)) throw complaint(texts.hasAccount(people.inFull(user)));
       const { invitation } = await this.#create('invitation', { for: user });
@@ -127,18 +121,21 @@ class Links extends View {
   }
 
   /** @param {Link} link @returns {HTMLElement} */
-  #draw({ id, invitation, by, expires, uses, used, guest_of, guest_until }) {
+  #draw(link) {
+    const { id, invitation, by, expires, guest_of, guest_until, obstacle } = link;
     const { client } = this;
     const texts = t.team.invite;
     const revoke = async () => {
       if (!(await confirm({ title: texts.revokeTitle, text: texts.revokeText, action: texts.revoke }))) return;
       await client.connection.ask('revoke_invitation', { id }).finally(() => this.#fetch());
     };
+    const label = texts.linkBy(client.people.inSentence(by));
+    const why = obstacle && (t.logins.invitations.obstacles[obstacle] ?? obstacle);
     return h('li', { class: 'card' },
-      linkField(`invitation-${id}`, texts.linkBy(client.people.inSentence(by)), invitation),
+      why ? h('p', null, `${label} · ${why}`) : linkField(`invitation-${id}`, label, invitation),
       guest_of && h('p', { class: 'for-guests' }, t.accounts.guest.linkFor(guest_of.map((name) => `#${isolate(name)}`), endText(guest_until))),
       h('div', { class: 'usage' },
-        h('span', null, texts.used(used, uses), ' · ', expires ? texts.until(momentText(expires)) : texts.forever),
+        h('span', null, usageText(link), ' · ', expires ? texts.until(momentText(expires)) : texts.forever),
         button(texts.revoke, () => client.attempt(revoke()), 'danger quiet', { name: 'revoke' })));
   }
 }

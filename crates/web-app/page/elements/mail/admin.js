@@ -9,6 +9,7 @@ import { commandHint } from '../entrance.js';
 import { NamedInvitations } from '../named-invitations.js';
 import { momentText, warning } from '../page.js';
 import { View } from '../view.js';
+import { addressInput } from './address-input.js';
 import { AddressForm, importedSection } from './invitations.js';
 import { mailLanguage } from './language.js';
 
@@ -20,7 +21,7 @@ import { mailLanguage } from './language.js';
  *   without_address: number}} Status
  */
 
-/** How often the status is fetched while it is shown, in milliseconds. */
+/** How soon the status is fetched again while mails wait, in milliseconds. */
 const PAUSE = 2000;
 
 const texts = t.mail.admin;
@@ -37,7 +38,7 @@ class MailSection extends View {
   #test;
   #testResult = h('div', { class: 'mail-result', role: 'status' });
   #refresh = throttle(() => this.#fetch(), 0);
-  /** @type {ReturnType<typeof setInterval> | undefined} */
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
   #timer;
   #testSection;
   #addresses;
@@ -49,18 +50,12 @@ class MailSection extends View {
     this.client = client;
     this.className = 'sections';
     this.#testSection = this.#createTest();
-    this.#addresses = new AddressForm(client);
+    this.#addresses = new AddressForm(client, this.#refresh);
     this.#invitations = Object.assign(new NamedInvitations(), { client, isForMail: true });
   }
 
   build() {
-    this.#timer = setInterval(() => document.hidden || this.#refresh(), PAUSE);
-    this.#refresh();
-  }
-
-  disconnectedCallback() {
-    super.disconnectedCallback();
-    clearInterval(this.#timer);
+    this.keepCurrent(this.#refresh);
   }
 
   render() {
@@ -96,7 +91,7 @@ class MailSection extends View {
   #createTest() {
     const { client } = this;
     const { email, suspended } = client.mail.state;
-    const input = h('input', { name: 'test-address', type: 'email', required: true, maxLength: 254, value: suspended ? '' : email, autocomplete: 'email' });
+    const input = addressInput('test-address', { required: true, value: suspended ? '' : email });
     const send = async () => {
       this.#test = undefined;
       this.update();
@@ -120,6 +115,8 @@ class MailSection extends View {
     } catch (/** @type {any} */ failure) {
       this.#failure = t.errorText(failure);
     }
+    clearTimeout(this.#timer);
+    if (this.#status?.waiting) this.#timer = setTimeout(() => this.isConnected && !document.hidden && this.#refresh(), PAUSE);
     this.update();
   }
 }

@@ -8,7 +8,7 @@ import { checkbox } from '../../parts/inputs.js';
 import { ADMIN, INVITATIONS } from '../../route.js';
 import { t } from '../../settings.js';
 import { complaint } from '../complaint.js';
-import { endText } from '../guests.js';
+import { endText, usageText } from '../guests.js';
 import { whyNoInvitation } from '../invitations-page.js';
 import { mailLanguage } from './language.js';
 
@@ -16,7 +16,12 @@ import { mailLanguage } from './language.js';
 
 const texts = t.mail.invite;
 /** The refusals that concern one address. After any other, the rest of a list would fail too. @type {Record<string, string>} */
-const OF_ADDRESS = { bad_request: t.mail.invalid, address_taken: t.mail.refusals.address_taken, account_deactivated: texts.deactivated };
+const OF_ADDRESS = {
+  bad_request: t.mail.invalid,
+  address_taken: t.mail.refusals.address_taken,
+  account_deactivated: texts.deactivated,
+  no_free_place: t.mail.refusals.no_free_place,
+};
 
 /** @param {Client} client @param {object} keys @returns {Promise<void>} */
 async function invite(client, keys) {
@@ -59,10 +64,12 @@ export class AddressForm {
   /** The chosen link for guests. It stays chosen when it ends, so that no guest is invited as a member. @type {number | undefined} */
   #link;
   #client;
+  #sent;
 
-  /** @param {Client} client */
-  constructor(client) {
+  /** @param {Client} client @param {() => void} sent is called after each list */
+  constructor(client, sent) {
     this.#client = client;
+    this.#sent = sent;
     this.element = section({ title: texts.title, hint: texts.hint }, form(() => this.#submit(), field(texts.addresses, this.#input, texts.addressesHint),
       this.#roles, h('p', null, h('button', { class: 'primary', name: 'invite-addresses' }, texts.send)), this.#result));
   }
@@ -71,9 +78,10 @@ export class AddressForm {
   offer(links) {
     /** @param {number | undefined} id @param {string} label @param {string} hint */
     const role = (id, label, hint) => checkbox(h('input', { type: 'radio', name: 'role', checked: id === this.#link, onchange: () => (this.#link = id) }), label, hint);
-    const guests = links.flatMap(({ id, guest_of, guest_until, used, uses }) => {
+    const guests = links.flatMap((link) => {
+      const { id, guest_of, guest_until } = link;
       if (!guest_of) return [];
-      return role(id, t.accounts.guest.linkFor(guest_of.map((name) => `#${isolate(name)}`), endText(guest_until)), t.team.invite.used(used, uses));
+      return role(id, t.accounts.guest.linkFor(guest_of.map((name) => `#${isolate(name)}`), endText(guest_until)), usageText(link));
     });
     redraw(this.#roles, h('legend', null, texts.role), role(undefined, texts.members, ''), guests,
       h('p', { class: 'hint' }, h('a', { href: INVITATIONS }, texts.guestLink)));
@@ -97,6 +105,7 @@ export class AddressForm {
       }
     } finally {
       this.#input.readOnly = false;
+      this.#sent();
       redraw(this.#result, left.size < addresses.length && h('p', null, texts.queued(addresses.length - left.size)), refused);
     }
   }

@@ -23,7 +23,10 @@ const dropCode = () => history.replaceState(null, '', HOME);
 /** Gives a new account the address to which its invitation was mailed before cluster version 5. The account works without it. @returns {Promise<void>} */
 export async function confirmInvitedAddress() {
   const invitation = codeOfAddress('convite') && codeOfAddress('email');
-  if (invitation) await askSession('confirm_email', { invitation }).catch(() => showNotice(texts.notAdopted));
+  if (!invitation) return;
+  // The login has usually saved the address, so only a refusal of the code says that it has not.
+  await askSession('confirm_email', { invitation })
+    .catch(({ reason }) => ['bad_mail_link', 'address_taken'].includes(reason) && showNotice(texts.notAdopted));
 }
 
 /** @param {{user?: string, logIn: () => void, leave: () => void}} visit `user` is who is logged in @returns {HTMLElement} */

@@ -1,5 +1,6 @@
 /** The user's own choices about e-mail. */
 import { button, h } from '../../dom.js';
+import { addressesIn } from '../../logic/mail/addresses.js';
 import { isolate } from '../../logic/names.js';
 import { ask } from '../../parts/ask.js';
 import { openDialog } from '../../parts/dialog.js';
@@ -11,19 +12,21 @@ import { withCode } from '../code.js';
 import { explain } from '../complaint.js';
 import { Saver } from '../notification-parts.js';
 import { View } from '../view.js';
+import { addressInput } from './address-input.js';
 import { mailLanguage } from './language.js';
 
 const texts = t.mail.own;
 
 /** @param {string} [value] what the form begins with @returns {Promise<void>} */
 async function requestAddress(value) {
-  const email = h('input', { name: 'address', type: 'email', value, required: true, maxLength: 254, autocomplete: 'email', autofocus: true });
+  const email = addressInput('address', { value, required: true, autofocus: true });
   const password = passwordInput();
   const request = () => withCode((code) => askSession('request_email', { email: email.value, password: password.value, language: mailLanguage, code }))
     .catch(explain({ wrong_password: t.settings.wrongPassword, bad_request: t.mail.invalid }));
   const fields = [field(t.accounts.email.label, email), field(t.settings.currentPassword, password)];
   if (!(await ask({ title: t.accounts.email.label, text: texts.requestText, action: t.mail.forgotten.send }, fields, request).isDone)) return;
-  openDialog({ title: texts.requested, kind: 'small' }, h('p', null, texts.requestedText(isolate(email.value))));
+  const [address = email.value] = addressesIn(email.value).addresses;
+  openDialog({ title: texts.requested, kind: 'small' }, h('p', null, texts.requestedText(isolate(address))));
 }
 
 /** The button with which users set or confirm their own address, if they may. @param {import('../../logic/client.js').Client} client @returns {HTMLElement | false} */

@@ -15,6 +15,7 @@ export default {
     addChannel: 'Add a channel',
     needsChannel: 'Add at least one channel for the guests.',
     end: 'Last day of access (optional)',
+    newEndHint: 'Their last day as a guest has passed. Without a new one, they stay with no end date.',
     endHint: 'The account is deactivated when that day ends.',
     linkFor: (channels, end) => `For guests of ${list.format(channels) || 'channels that you cannot see'}${end && `, with access ${end}`}`,
     title: (name) => `Make ${name} a guest?`,

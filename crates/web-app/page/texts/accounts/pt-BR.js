@@ -17,6 +17,7 @@ export default {
     addChannel: 'Adicionar um canal',
     needsChannel: 'Adicione pelo menos um canal para os convidados.',
     end: 'Último dia de acesso (opcional)',
+    newEndHint: 'O último dia dessa pessoa como convidada passou. Sem um novo, ela fica sem data final.',
     endHint: 'A conta é desativada no fim desse dia.',
     /** @param {string[]} channels @param {string} end */
     linkFor: (channels, end) => `Para convidados de ${list.format(channels) || 'canais que você não vê'}${end && `, com acesso ${end}`}`,

@@ -11,6 +11,7 @@ export default {
     no_such_device: 'That device is no longer in the list.',
     no_such_login: 'That login no longer waits. Ask the person to log in again.',
   },
+  endedAccess: 'A deactivated account cannot log in either, such as that of a guest whose access has ended. Then ask an administrator.',
   onlyOperator: 'Only the chat’s operator can do that for another administrator, or while registration is closed.',
 
   refused: {
@@ -112,6 +113,16 @@ export default {
     revokeText: 'The link stops working. If the name has an account, that stays as it is.',
     guestHint: (name) => `This browser is logged in as the guest ${name}. A link for guests adds its channels to that account.`,
     join: (name) => `Join as ${name}`,
+    ended: 'This invitation no longer works',
+    reserved: (n) => `${n.toLocaleString('en')} reserved by mail`,
+    blockedLinks: 'Links that do not work now',
+    blocked: 'Invitations that do not work now',
+    obstacles: {
+      registration_closed: 'Registration is closed',
+      passwords_off: 'Passwords are off',
+      account_protected: 'Only an operator can invite this person now',
+      places_reserved: 'Its free places are reserved for people who were mailed',
+    },
     notForGuest: 'This link added no channel: it is not for guests, or no longer valid. Ask the person who sent it.',
   },
 

@@ -13,6 +13,7 @@ export default {
     no_such_device: 'Esse aparelho não está mais na lista.',
     no_such_login: 'Esse login não está mais esperando. Peça à pessoa que tente entrar de novo.',
   },
+  endedAccess: 'Uma conta desativada também não entra, como a de um convidado cujo acesso terminou. Nesse caso, fale com quem administra o chat.',
   onlyOperator: 'Só o operador pode fazer isso com outro administrador, ou enquanto o cadastro está fechado.',
 
   refused: {
@@ -134,6 +135,18 @@ export default {
     guestHint: (name) => `Este navegador está na conta de convidado ${name}. Um link para convidados acrescenta os canais dele a essa conta.`,
     /** @type {Named} */
     join: (name) => `Participar como ${name}`,
+    ended: 'Este convite não vale mais',
+    /** @param {number} n */
+    reserved: (n) => `Reservas por e-mail: ${n.toLocaleString('pt-BR')}`,
+    blockedLinks: 'Links que não funcionam agora',
+    blocked: 'Convites que não funcionam agora',
+    /** @type {Record<string, string>} */
+    obstacles: {
+      registration_closed: 'O cadastro está fechado',
+      passwords_off: 'As senhas estão desativadas',
+      account_protected: 'Agora só o operador pode convidar essa pessoa',
+      places_reserved: 'As vagas livres estão reservadas para quem recebeu um e-mail',
+    },
     notForGuest: 'Este link não acrescentou nenhum canal: ele não é para convidados, ou não vale mais. Fale com quem o mandou.',
   },
 

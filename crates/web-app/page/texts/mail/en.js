@@ -1,12 +1,12 @@
 /** @type {typeof import('./pt-BR.js').default} */
 export default {
   title: 'E-mail',
-  invalid: 'This is not a valid e-mail address.',
+  invalid: 'This is not a valid e-mail address. It must look like name@example.org, with one @ and no spaces, commas or double dots.',
   forgotten: {
     hint: 'You get a mail with a link to choose a new one. Your messages stay.',
     account: 'Name or e-mail address',
     send: 'Send the link',
-    sent: 'If this account exists and has a confirmed address, a link is on its way, and works for an hour. Accounts with single sign-on get none. If nothing arrives, look in your spam folder, or ask an administrator.',
+    sent: 'If this account is active and has a confirmed address, a link is on its way, and works for an hour. Accounts with single sign-on get none. If nothing arrives, look in your spam folder, or ask an administrator.',
     paste: 'I have a link from an administrator',
     expired: 'This link no longer works',
     expiredHint: 'A link works once, and for an hour. Ask for another one.',
@@ -90,6 +90,7 @@ export default {
     too_many_mails: 'Too many mails were asked for. Try again in an hour.',
     bad_mail_link: 'This link has expired, was used already, or belongs to another account.',
     address_taken: 'Another account has this e-mail address already.',
+    no_free_place: 'This link has no place left: all are used, or reserved for people who were mailed.',
     account_in_use: 'This account is in use already, and needs no invitation.',
   },
 };

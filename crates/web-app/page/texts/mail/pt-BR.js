@@ -1,11 +1,11 @@
 export default {
   title: 'E-mail',
-  invalid: 'Este não é um endereço de e-mail válido.',
+  invalid: 'Este não é um endereço de e-mail válido. Ele deve ser como nome@example.org, com um só @ e sem espaços, vírgulas ou pontos duplos.',
   forgotten: {
     hint: 'Você recebe um e-mail com um link para escolher outra. Suas mensagens ficam.',
     account: 'Nome ou endereço de e-mail',
     send: 'Enviar o link',
-    sent: 'Se esta conta existe e tem um endereço confirmado, um link está a caminho, e vale por uma hora. Contas com login único não o recebem. Se nada chegar, veja a pasta de spam, ou fale com quem administra o chat.',
+    sent: 'Se esta conta está ativa e tem um endereço confirmado, um link está a caminho, e vale por uma hora. Contas com login único não o recebem. Se nada chegar, veja a pasta de spam, ou fale com quem administra o chat.',
     paste: 'Tenho um link de quem administra o chat',
     expired: 'Este link não vale mais',
     expiredHint: 'Um link vale uma vez, e por uma hora. Peça outro.',
@@ -102,6 +102,7 @@ export default {
     too_many_mails: 'Foram pedidos e-mails demais. Tente de novo em uma hora.',
     bad_mail_link: 'Este link venceu, já foi usado, ou é de outra conta.',
     address_taken: 'Outra conta já tem este endereço de e-mail.',
+    no_free_place: 'Este link não tem mais vaga: todas foram usadas, ou estão reservadas para quem recebeu um e-mail.',
     account_in_use: 'Esta conta já está em uso, e não precisa de convite.',
   },
 };

@@ -1,7 +1,7 @@
 //! People are told when a way into their account changes.
 
 use papo_chat::AccountChange::{self, Address, Login, Password, SecondFactor};
-use papo_chat::choice_to_stop_mail;
+use papo_chat::{ReportedChange, choice_to_stop_mail};
 
 use super::{DELAY, Duration, MailContent, MailFailure, Mailer, Office, StopMail, is_stored, json, list};
 
@@ -17,7 +17,7 @@ fn told(office: &mut Office) -> Vec<(String, AccountChange)> {
     let mut told = Vec::new();
     for mail in office.after(DELAY) {
         let MailContent::Alert { changes, .. } = mail.content else { panic!("another mail") };
-        told.extend(changes.into_iter().map(|change| (mail.to.clone(), change)));
+        told.extend(changes.into_iter().map(|change| (mail.to.clone(), change.kind)));
     }
     told
 }
@@ -28,7 +28,7 @@ fn each_change_is_audited_and_told_to_the_earlier_address() {
     for (author, service, keys, change, action) in [
         ("bia", "confirm_email", json!({"email": "new@example.org"}), Address, "change_address"),
         ("bia", "email", json!({}), Address, "change_address"),
-        ("ana", "email", json!({"user": "bia", "email": "new@example.org"}), Address, "edit_account"),
+        ("ana", "email", json!({"user": "bia", "email": "new@example.org"}), Address, "change_address"),
         ("bia", "password", json!({"hash": "$argon2id$new"}), Password, "change_password"),
         ("bia", "enable_second_factor", json!({"secret": secret}), SecondFactor, "enable_second_factor"),
         ("bia", "sso_login", json!({"identity": "new"}), Login, "connect_login"),
@@ -39,6 +39,23 @@ fn each_change_is_audited_and_told_to_the_earlier_address() {
         assert_eq!(is_stored(&office.chat, "bia@example.org"), change != Address, "{service}");
         let trail = office.chat.ask("ana", "audit", json!({"person": "bia", "action": action})).unwrap();
         assert_eq!(list(&trail["events"])[0]["index"], index);
+    }
+}
+
+#[test]
+fn an_alert_says_whether_a_way_in_was_set_or_removed() {
+    let mut office = office();
+    let secret = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
+    for (service, keys, kind, is_removal) in [
+        ("enable_second_factor", json!({"secret": secret}), SecondFactor, false),
+        ("disable_second_factor", json!({}), SecondFactor, true),
+        ("password", json!({"hash": "$argon2id$new"}), Password, false),
+        ("confirm_email", json!({"email": "new@example.org"}), Address, false),
+        ("email", json!({}), Address, true),
+    ] {
+        office.chat.must("bia", service, keys);
+        let MailContent::Alert { changes, .. } = office.only_mail(DELAY) else { panic!("another mail") };
+        assert_eq!(changes, [ReportedChange { kind, is_removal }], "{service}");
     }
 }
 
