@@ -9,7 +9,7 @@ async function listOf(names) {
     const later = stored.filter(({ index }) => index > after);
     return { emoji: later.slice(0, 2), next: later[2] && later[1].index, total: stored.length };
   };
-  const list = Object.assign(new CustomEmoji({ ask, changed() {} }, () => true), { refresh() {} });
+  const list = new CustomEmoji({ connection: { ask }, features: { hasAnswer: false }, changed() {} });
   await list.fetch();
   return { list, stored };
 }

@@ -15,6 +15,7 @@ async function reading() {
   await session.report({ index: 100, conversations: [] });
   await session.answer('retention_policy', { days: 0, channels: [] });
   session.client.show('#geral');
+  session.gateway.tell({ event: 'team_changed' });
   await session.answer('messages', page([message(10, 40), message(20, 35, { replies: 2, files: [{ id: 'f' }] }), message(30, 1)]));
   return [session, session.client.store.get('#geral').feed];
 }

@@ -86,7 +86,8 @@ test('whoever came in by single sign-on is shown as having joined', () => {
 });
 
 test('a status is drawn with the whole emoji that it begins with', async () => {
-  const custom = new CustomEmoji({ ask: async () => ({ emoji: [{ name: 'parrot', file: 'f1' }], total: 1 }), changed() {} }, () => true);
+  const ask = async () => ({ emoji: [{ name: 'parrot', file: 'f1' }], total: 1 });
+  const custom = new CustomEmoji({ connection: { ask }, features: { hasAnswer: false }, changed() {} });
   await custom.fetch();
   for (const emoji of ['🌴', '🏖', '👩🏽‍💻', '🇧🇷', '1️⃣']) assert.deepEqual(splitStatus(`${emoji} Away`, custom), { emoji, words: 'Away' });
   for (const words of ['', '1 week off', '#1', '© law', 'Away 🌴']) assert.deepEqual(splitStatus(words, custom), { words });

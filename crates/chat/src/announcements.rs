@@ -3,11 +3,17 @@
 use std::collections::BTreeSet;
 
 use papo_protocol::clock::{WallTime, timestamp};
+use papo_protocol::consequences::AuditAction;
+use papo_protocol::log::Index;
 use papo_protocol::{ConversationId, Signal, Timeline};
 
 use crate::calls::supervision::signal_call_end;
+use crate::consequences::Act;
 use crate::views::Change;
 use crate::{ChatState, Live, ViewUpdate, apps, channels};
+
+/// While more users have sent `presence`, only those who share a channel hear of a change. The others fetch their lists regularly.
+const MOST_ONLOOKERS: usize = 500;
 
 impl Live {
     /// Signals the changes of an applied entry that have no record in a conversation. The coordinator calls this.
@@ -44,20 +50,12 @@ impl Live {
                         self.signal(chat, to, Signal::MemberLeft { channel, user, by });
                     }
                 }
-                Change::Person { user } => {
-                    for to in chat
-                        .channels
-                        .channels_of(user)
-                        .map(ConversationId::Channel)
-                        .chain([ConversationId::User(user)])
-                    {
-                        self.signal(
-                            chat,
-                            to,
-                            Signal::Person { user: chat.accounts.user_names().display(user).to_owned() },
-                        );
-                    }
+                Change::Person { user } => self.announce_person(chat, user),
+                Change::Forgotten { user } => {
+                    let signal = Signal::Person { user: chat.accounts.user_names().display(user).to_owned() };
+                    self.signal_onlookers(chat, &signal, |_| true);
                 }
+                Change::Audited(ref act) => self.announce_act(chat, act),
                 Change::Inherited { user, channel } if chat.channels.channel_names().is_listed(channel) => {
                     let (heir, (user, _)) = (ConversationId::User(user), names(user, channel));
                     for to in [ConversationId::Channel(channel), heir] {
@@ -138,6 +136,51 @@ impl Live {
             let (ConversationId::Channel(reader) | ConversationId::User(reader)) = to;
             let (channel, with) = channels::conversation_keys(chat, timeline.seen_by(reader));
             self.signal(chat, to, Signal::Expired { channel, with, before: timestamp::format(before) });
+        }
+    }
+
+    fn announce_person(&mut self, chat: &ChatState, user: Index) {
+        let signal = Signal::Person { user: chat.accounts.user_names().display(user).to_owned() };
+        let channels: Vec<Index> = chat.channels.channels_of(user).collect();
+        for to in channels.iter().copied().map(ConversationId::Channel).chain([ConversationId::User(user)]) {
+            self.signal(chat, to, signal.clone());
+        }
+        self.signal_onlookers(chat, &signal, |other| {
+            other != user && !channels.iter().any(|channel| chat.channels.is_member(other, *channel))
+        });
+    }
+
+    /// Signals the acts that change the list of public channels, or a rule for the whole chat.
+    fn announce_act(&mut self, chat: &ChatState, act: &Act) {
+        match act.action {
+            AuditAction::Retention if act.channel == 0 => self.signal_everybody(chat, &Signal::TeamChanged),
+            AuditAction::CreateChannel
+            | AuditAction::Rename
+            | AuditAction::Archive
+            | AuditAction::Unarchive
+            | AuditAction::DeleteChannel
+            | AuditAction::MakePublic
+            | AuditAction::AddDefault
+            | AuditAction::RemoveDefault
+                if !act.is_private =>
+            {
+                self.signal_onlookers(chat, &Signal::TeamChanged, |_| true);
+            }
+            _ => {}
+        }
+    }
+
+    /// Publishes a signal to users whom no channel brings it to. Guests must not notice what happens outside their channels.
+    fn signal_onlookers(&mut self, chat: &ChatState, signal: &Signal, is_wanted: impl Fn(Index) -> bool) {
+        let users: Vec<Index> = self.online.seen().take(MOST_ONLOOKERS + 1).collect();
+        if users.len() > MOST_ONLOOKERS {
+            return;
+        }
+        for user in users {
+            if chat.accounts.user_names().is_listed(user) && !chat.channels.is_guest(user) && is_wanted(user)
+            {
+                self.signal(chat, ConversationId::User(user), signal.clone());
+            }
         }
     }
 

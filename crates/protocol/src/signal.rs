@@ -79,7 +79,8 @@ pub enum Signal {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         removed: Option<String>,
     },
-    /// The team has another name, picture or rule for copies on devices, other handles, or other `apps`. Only users who have sent `presence` get it.
+    /// The team has another name, picture or rule for registration, retention or copies on devices, or other handles, `apps` or public
+    /// channels. Only users who have sent `presence` get it.
     TeamChanged,
     /// A bot has answered a command or a press of the receiver, or has let it expire. A bot gets this while one waits for it.
     Interaction {

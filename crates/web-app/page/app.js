@@ -231,6 +231,17 @@ function showChat(who, isNewcomer = false, copy = undefined) {
     start(false);
   };
   if (copy) confirm(copy.asking);
+  // A gateway may have other flags after a restart.
+  let wasOffline = false;
+  const renewSettings = async () => {
+    if (!wasOffline) return;
+    wasOffline = false;
+    adoptSettings(await session('GET').then((now) => (now.user === user ? (who = now) : who), () => who));
+    client.calls.refresh();
+    client.changed();
+  };
+  client.addEventListener('heard', (event) => (wasOffline ||= /** @type {CustomEvent} */ (event).detail.event === 'offline'), { signal });
+  client.renewals.add({ renew: renewSettings, spreadOn: ['gap'] });
   client.addEventListener('session_rejected', async () => {
     if (!(await endIfOver()) && !signal.aborted) client.connection.restart();
   });

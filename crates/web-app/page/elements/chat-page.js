@@ -3,6 +3,7 @@ import { labelOf } from '../logic/store.js';
 import { forgetHistory, go, goBack, narrowScreen, redirect, router } from '../navigation.js';
 import { showCount, watchNotifications } from '../notifications.js';
 import { ACTIVITY, addressOfSearch, ADMIN, AUDIT, CHANNELS, HOME, INVITATIONS, isSearch, isTab, linkOfAddress, listOfAddress, orderOfAddress, PEOPLE, placeOfAddress, PRIVATE, routeTo, SAVED, THREADS, TOKENS, UNREADS } from '../route.js';
+import { session } from '../session.js';
 import { t } from '../settings.js';
 import { shareTimeZone } from '../time-zone.js';
 import { watchClock } from '../time.js';
@@ -81,8 +82,8 @@ export class ChatPage extends View {
 
     const { signal } = this.#listening;
     const wake = () => {
-      client.preview.isPaused = document.visibilityState !== 'visible';
-      if (client.preview.isPaused) return;
+      client.renewals.isPaused = document.visibilityState !== 'visible';
+      if (client.renewals.isPaused) return;
       client.connection.start();
       client.wake();
     };
@@ -114,6 +115,7 @@ export class ChatPage extends View {
     client.addEventListener('alias', (event) => this.#redirect(/** @type {CustomEvent} */ (event).detail, placeOfAddress()?.panel), { signal });
     client.addEventListener('restored', () => client.store.panel && this.#redirect(client.store.shown), { signal });
 
+    this.keepCurrent(() => this.#checkRegistration());
     router.isGone = (address) => this.#isGone(address);
     router.begin(client.user);
     this.#last = location.hash.length < 3 && !narrowScreen.matches ? client.drawer.get('last') : undefined;
@@ -179,8 +181,10 @@ export class ChatPage extends View {
     const { channels } = this.client.directory;
     if (!channels) return;
     this.#isLanding = false;
-    const first = channels.find((listing) => (listing.default || this.client.guest) && listing.joined);
-    if (first && location.hash.length < 3 && !document.querySelector('dialog[open]')) go(`#${first.channel}`);
+    // The directory of a large chat holds only its first channels.
+    const unlisted = this.client.store.list().channels.find(({ name }) => !channels.some(({ channel }) => channel === name));
+    const first = channels.find((listing) => (listing.default || this.client.guest) && listing.joined)?.channel ?? unlisted?.name;
+    if (first && location.hash.length < 3 && !document.querySelector('dialog[open]')) go(`#${first}`);
   }
 
   /** The pages differ by the user's role and the cluster's version, and one of them names the administrators. */
@@ -188,7 +192,14 @@ export class ChatPage extends View {
     const { admin, guest, people, features } = this.client;
     const admins = !admin && location.hash === INVITATIONS && people.admins().map(({ user }) => people.label(user));
     const isAdministration = location.hash === AUDIT || location.hash.startsWith(ADMIN);
-    return [admin, guest, admins, isAdministration && features.offers('suspensions')].join();
+    return [admin, guest, admins, admins && this.registration, isAdministration && features.offers('suspensions')].join();
+  }
+
+  /** Only the gateway knows whether newcomers need an invitation, and only one screen says so. @returns {Promise<void>} */
+  async #checkRegistration() {
+    if (location.hash !== INVITATIONS || this.client.admin) return;
+    this.registration = (await session('GET').catch(() => this)).registration;
+    this.client.changed();
   }
 
   /** Shows what the address selects. */
@@ -197,6 +208,7 @@ export class ChatPage extends View {
     const link = linkOfAddress();
     this.#last = undefined;
     if (link) return this.#follow(link);
+    this.#checkRegistration();
     const { id = null, panel } = placeOfAddress() ?? {};
     const found = this.#found?.address === location.hash ? this.#found.index : undefined;
     this.#found = undefined;

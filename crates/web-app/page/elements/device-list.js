@@ -31,17 +31,10 @@ export class DeviceList extends View {
   #showsAll = false;
   /** The number of fetches begun. Answers may overtake each other. */
   #fetches = 0;
-  #hear = (/** @type {Event} */ heard) => /** @type {CustomEvent} */ (heard).detail.event === 'caught_up' && this.#fetch();
 
   build() {
     this.tabIndex = -1;
-    this.client.addEventListener('heard', this.#hear);
-    this.#fetch();
-  }
-
-  disconnectedCallback() {
-    super.disconnectedCallback();
-    this.client.removeEventListener('heard', this.#hear);
+    this.keepCurrent(() => this.#fetch());
   }
 
   render() {

@@ -1,4 +1,3 @@
-import { keep } from '../dom.js';
 import { confirm } from '../parts/dialog.js';
 import { ruleSwitch } from '../parts/inputs.js';
 import { t } from '../settings.js';
@@ -13,25 +12,19 @@ const texts = t.logins.passwords;
  */
 export function passwordRules(client, hasSignOn) {
   const { connection } = client;
-  const save = async (/** @type {object} */ keys) => {
-    await connection.ask('password_rules', keys);
-    return true;
-  };
   const confirmOff = async () => {
     const { without_sign_on } = await connection.beforeWrite(() => connection.ask('login_rules'));
     const lockedOut = without_sign_on ? warning(texts.lockedOut(without_sign_on)) : undefined;
     return confirm({ title: `${texts.off}?`, text: texts.offText, action: texts.off }, lockedOut);
   };
-  const setGuarded = (/** @type {boolean} */ guarded) => save({ guarded });
-  const setOff = async (/** @type {boolean} */ off) => (!off || (await confirmOff())) && save({ off });
-  const offSwitch = (/** @type {boolean} */ isOn) => {
-    const isPossible = isOn || hasSignOn();
-    const rule = ruleSwitch({ name: 'passwords-off', label: texts.off, hint: isPossible ? texts.offHint : texts.offNeedsSignOn, isOn }, setOff);
-    rule.querySelector('input')?.toggleAttribute('disabled', !isPossible);
-    return keep(`off ${isPossible}`, rule);
-  };
-  return answerOf(client, 'login_rules', ({ guarded, off }) => [
-    keep('guarded', ruleSwitch({ name: 'passwords-guarded', label: texts.guard, hint: texts.guardHint, isOn: !!guarded }, setGuarded)),
-    offSwitch(!!off),
-  ]);
+  return answerOf(client, 'login_rules', ({ guarded = false, off = false }, renew) => {
+    const save = (/** @type {object} */ keys) => connection.ask('password_rules', keys).then(renew);
+    const isPossible = off || hasSignOn();
+    const hint = isPossible ? texts.offHint : texts.offNeedsSignOn;
+    const setOff = async (/** @type {boolean} */ isOff) => (!isOff || (await confirmOff())) && save({ off: isOff });
+    return [
+      ruleSwitch({ name: 'passwords-guarded', label: texts.guard, hint: texts.guardHint, isOn: guarded }, (isOn) => save({ guarded: isOn })),
+      ruleSwitch({ name: 'passwords-off', label: texts.off, hint, isOn: off, isFixed: !isPossible }, setOff),
+    ];
+  });
 }

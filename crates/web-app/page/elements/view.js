@@ -6,6 +6,8 @@ export class View extends HTMLElement {
   // @ts-ignore: set right after the element is created.
   client;
   #update = () => this.update();
+  /** What ends each renewal. @type {(() => void)[]} */
+  #renewals = [];
 
   connectedCallback() {
     this.build();
@@ -15,6 +17,12 @@ export class View extends HTMLElement {
 
   disconnectedCallback() {
     this.client.removeEventListener('change', this.#update);
+    for (const end of this.#renewals.splice(0)) end();
+  }
+
+  /** Fetches what the view shows now, and whenever it may have changed while the view is on the page. @param {() => unknown} fetch */
+  keepCurrent(fetch) {
+    this.#renewals.push(this.client.renewals.addShown(fetch));
   }
 
   /** Creates the permanent child elements. */

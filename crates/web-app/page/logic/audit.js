@@ -50,6 +50,20 @@ export class AuditTrail {
     this.#chat.changed();
   }
 
+  /** Fetches the events again if the newest ones differ: an act was added, or has erased a name. @returns {Promise<void>} */
+  async renew() {
+    const shown = this.events;
+    const { length } = shown;
+    const newest = !this.isLoading && await this.#chat.ask('audit_trail', { ...this.#filters, limit: PAGE }).catch(() => undefined);
+    if (!newest || (!this.failure && JSON.stringify(newest.events) === JSON.stringify(shown.slice(0, newest.events.length)))) return;
+    const fresh = new AuditTrail({ ask: this.#chat.ask, changed() {} }, this.#filters);
+    do await fresh.more();
+    while (fresh.hasMore && !fresh.failure && fresh.events.length < length);
+    if (fresh.failure || this.isLoading || this.events !== shown || shown.length !== length) return;
+    [this.events, this.hasMore, this.#before, this.failure] = [fresh.events, fresh.hasMore, fresh.#before, undefined];
+    this.#chat.changed();
+  }
+
   /** Stops fetching. */
   close() {
     this.#isClosed = true;

@@ -2,6 +2,7 @@ import { AccountNews } from './account-news.js';
 import { Actions } from './actions.js';
 import { MessageForms } from './blocks/message-forms.js';
 import { Apps } from './bots/apps.js';
+import { isArchiveLink, locateArchived } from './bots/archive-links.js';
 import { Assistants } from './bots/assistants.js';
 import { BotCommands } from './bots/commands.js';
 import { Ephemerals } from './bots/ephemerals.js';
@@ -9,8 +10,10 @@ import { Homes } from './bots/homes.js';
 import { Interactions } from './bots/interactions.js';
 import { Modals } from './bots/modals.js';
 import { Calls } from './calls/calls.js';
+import { ChannelDetails } from './channel-details.js';
 import { Connection } from './connection.js';
 import { CustomEmoji } from './custom-emoji.js';
+import { DeletedAccounts } from './deleted-accounts.js';
 import { Directory } from './directory.js';
 import { Drawer } from './drawer.js';
 import { Endings } from './endings.js';
@@ -27,14 +30,12 @@ import { Health } from './health.js';
 import { inquire } from './inquiry.js';
 import { KeptLists } from './kept-lists.js';
 import { LinkedMessages } from './linked.js';
-import { lifetimeOf, spreadFor, staggered } from './long-lists.js';
 import { OwnMail } from './mail/own-mail.js';
 import { Markers } from './markers.js';
 import { migrate } from './migration.js';
-import { memberCountOf, MOST_LISTED } from './members.js';
 import { BackgroundSending } from './offline/background.js';
 import { DeviceCopy } from './offline/copy.js';
-import { isDeleted, People } from './people.js';
+import { People } from './people.js';
 import { isOption } from './polls/poll.js';
 import { Preferences } from './preferences.js';
 import { Presence } from './presence.js';
@@ -42,6 +43,7 @@ import { Preview } from './preview.js';
 import { LinkPreviews } from './previews/previews.js';
 import { toggleReaction } from './reactions.js';
 import { Reading } from './reading.js';
+import { Renewals } from './renewals.js';
 import { Replay } from './replay.js';
 import { Retention } from './retention.js';
 import { RoleWatcher } from './roles.js';
@@ -51,20 +53,15 @@ import { Search } from './search.js';
 import { draftKeys } from './sections.js';
 import { isWithDeleted, Store } from './store.js';
 import { Team } from './team.js';
-import { throttle } from './throttle.js';
 
 /** @typedef {import('./connection.js').ChatEvent} ChatEvent */
 /** @typedef {import('./entry.js').Entry} Entry */
 /** @typedef {import('./store.js').Conversation} Conversation */
 
-/** The number of channels whose details are fetched in parallel. */
-const FEW = 4;
 /** The minimum time between two updates of the page, in milliseconds. */
 const FRAME = 16;
 /** How long changes are collected before they are saved, in milliseconds. */
 const SAVING = 500;
-/** The minimum time between two checks of the shown channel's owner, in milliseconds. */
-const OWNER_PAUSE = 1000;
 
 /**
  * The chat as the page's elements use it: its state (`store`), and the user's actions.
@@ -78,7 +75,6 @@ export class Client extends EventTarget {
   #changing = false;
   #saving = false;
   #isOver = false;
-  #isLearning = false;
   /** The number of missed messages that are new to this page. */
   #missed = 0;
   #replay;
@@ -87,15 +83,6 @@ export class Client extends EventTarget {
   #firstRole;
   #roles;
   #lists;
-  #refreshPeopleWithin = staggered(() => this.people.refresh());
-  #checkShownWithin = staggered(() => {
-    if (this.store.shown?.startsWith('#')) this.checkAbout(this.store.shown);
-  });
-  /** When the details of each channel were fetched. @type {WeakMap<Conversation, number>} */
-  #describedAt = new WeakMap();
-  #checkOwner = throttle(async () => {
-    if (this.store.shown?.startsWith('#')) await this.loadAbout(this.store.shown);
-  }, OWNER_PAUSE);
 
   /**
    * @param {{user: string, admin: boolean, guest?: boolean, connect: () => import('./connection.js').Socket, shelf: import('./drawer.js').Shelf,
@@ -124,24 +111,28 @@ export class Client extends EventTarget {
     this.saved = new SavedMessages(this);
     /** @type {import('./people.js').Chat} */
     const chat = { ask: (service, keys) => connection.ask(service, keys), changed: () => this.changed() };
-    this.features = new Features(chat, () => this.#upgraded());
+    this.features = new Features(chat, (isUpgraded) => (isUpgraded ? this.#changedRules() : this.renewals.announce('start')));
     /** @type {Endings} */
     this.endings = new Endings(this);
     /** @type {People} */
     this.people = new People(chat, (gone, missing = []) => {
       this.store.dropMembers([...gone, ...missing]);
-      this.copy.dropPeople(gone);
+      this.deletedAccounts.forget(gone);
       this.endings.checkAccounts();
       this.#roles.check();
-      this.#checkForDeletedOwner();
+      this.channelDetails.checkOwner();
     }, people, user);
     if (hasManyPeople) this.people.assumeMany();
     this.#lists = new KeptLists((service, keys) => connection.askDirectly(service, keys), (answer) => this.features.confirm(answer));
     connection.divert = (service, keys) => (this.#isLarge ? this.#lists.ask(service, keys) : undefined);
-    this.#roles = new RoleWatcher(this, (id) => this.loadRights(id));
+    this.#roles = new RoleWatcher(this, () => this.#changedRules());
     this.directory = new Directory(chat);
     /** @type {CustomEmoji} */
-    this.emoji = new CustomEmoji(chat);
+    this.emoji = new CustomEmoji(this);
+    /** @type {DeletedAccounts} */
+    this.deletedAccounts = new DeletedAccounts(this);
+    /** @type {ChannelDetails} */
+    this.channelDetails = new ChannelDetails(this);
     /** @type {Preview} */
     this.preview = new Preview(this);
     const ask = (/** @type {object} */ keys) => connection.ask('messages', { ...keys, all_events: true }).finally(() => this.changed());
@@ -206,6 +197,8 @@ export class Client extends EventTarget {
     this.copy = new DeviceCopy(this, device);
     /** @type {BackgroundSending} */
     this.background = new BackgroundSending(this, sender);
+    /** @type {Renewals} */
+    this.renewals = new Renewals(this);
   }
 
   /** Whether the user is an administrator. @returns {boolean} */
@@ -261,20 +254,20 @@ export class Client extends EventTarget {
     this.search.hear(event);
     this.retention.hear(event);
     this.linked.hear(event);
-    this.accountNews.hear(event);
-    this.team.hear(event);
     this.health.hear(event);
     this.interactions.hear(event);
     this.modals.hear(event);
     this.homes.hear(event);
     this.ephemerals.hear(event);
     this.handles.hear(event);
-    this.apps.hear(event);
     this.assistants.hear(event);
     this.scheduled.hear(event);
     this.linkPreviews.hear(event);
     this.mail.hear(event);
     this.calls.hear(event);
+    this.deletedAccounts.hear(event);
+    this.channelDetails.hear(event);
+    this.renewals.hear(event);
     const gone = this.#replay.hear(event);
     if (gone && (!gone.channel || store.get(`#${gone.channel}`).joined)) this.#hear({ event: 'restored', index: event.index });
     if (news) this.dispatchEvent(new CustomEvent('news', { detail: news }));
@@ -284,8 +277,9 @@ export class Client extends EventTarget {
     switch (event.event) {
       case 'login':
         this.presence.reset();
-        this.#refreshFeatures();
-        this.people.refresh();
+        // In a large chat, the one request after `caught_up` confirms the version too.
+        if (!this.features.hasAnswer || !this.#isLarge) this.features.refresh();
+        if (!this.people.hasAnswer) this.people.refresh();
         if (!this.directory.channels) this.directory.refresh();
         break;
       case 'offline':
@@ -294,26 +288,14 @@ export class Client extends EventTarget {
       case 'restored':
         this.#restored();
         break;
-      case 'joined':
-        this.#learn();
-        break;
-      case 'left':
-        if (isShown) this.loadAbout(id);
-        break;
       case 'caught_up':
-        this.#caughtUp();
+        this.#reportMissed();
         break;
       case 'message':
         if (id) this.presence.stopTyping(store.get(id), event.from);
         break;
       case 'happened':
         if (isShown && HAPPENINGS.includes(event.service)) this.loadRights(id);
-        if (id && event.service === 'announcements') this.#describedAt.delete(store.get(id));
-        if (isShown && event.service === 'announcements') this.loadAbout(id);
-        if (event.service === 'make_public') this.directory.refresh();
-        break;
-      case 'person':
-        this.#hearPerson(event.user);
         break;
       case 'typing':
         if (event.user) this.presence.startTyping(store.get(event.channel ? `#${event.channel}` : `@${event.user}`), event.thread ?? undefined, event.user);
@@ -328,82 +310,26 @@ export class Client extends EventTarget {
     this.changed();
   }
 
-  /** Somebody has changed. They may also have inherited a channel, which no event announces. @param {string} user */
-  #hearPerson(user) {
-    const { people, store } = this;
-    const spread = user === this.user ? 0 : spreadFor(people.size);
-    if (!spread) {
-      people.refresh();
-      this.#checkOwner();
-      return;
-    }
-    if (!people.isPartial || isDeleted(user) || people.has(user)) this.#refreshPeopleWithin(spread);
-    const about = store.shown ? store.get(store.shown).about : null;
-    const keepsOwner = about?.owner && about.owner !== user && (about.unlisted || about.users.includes(about.owner));
-    if (!keepsOwner || (isDeleted(user) && !people.isPartial)) this.#checkShownWithin(spread);
-  }
-
-  /** A partial list learns by name that the owner of the shown channel was deleted. */
-  #checkForDeletedOwner() {
-    const { people, store } = this;
-    const owner = people.isPartial && store.shown ? store.get(store.shown).about?.owner : undefined;
-    if (owner && people.lacks(owner)) this.#checkOwner();
-  }
-
   /** The user has come back to the page. Other devices' signals of what was read, and of names and roles, may be lost. */
   wake() {
     // The gateway's heartbeat makes up for lost markers within seconds, which must do in a large chat.
     if (!this.#isLarge) this.markers.refresh();
-    this.people.refresh();
-    this.refreshExtras();
-    this.retention.refresh();
+    this.renewals.announce('gap');
     this.changed();
   }
 
-  #refreshFeatures() {
-    const { hasAnswer } = this.features;
-    // The one request after `caught_up` confirms the version too.
-    if (hasAnswer && this.#isLarge) return;
-    // Once the services are known, `caught_up` fetches the other extras.
-    this.features.refresh().then(hasAnswer ? () => this.#refreshAfterLogin() : () => this.refreshExtras());
-  }
-
-  #caughtUp() {
-    if (this.features.hasAnswer && this.#isLarge) this.#refreshAfterLogin();
-    // Signals of joins and leaves are not repeated. A channel that was left on another device has just lost its details.
-    const shown = this.store.shown && this.store.get(this.store.shown);
-    if (shown && (shown.about || !shown.joined)) this.checkAbout(shown.id);
+  #reportMissed() {
     const missed = this.#missed;
     if (missed) this.notice((t) => t.missed(missed));
     this.#missed = 0;
   }
 
-  /** Fetches what the first screen can do without, and what signals announce, which may be lost. */
-  refreshExtras() {
-    this.#refreshAfterLogin();
-    this.accountNews.refresh();
-    this.modals.refresh();
-    this.identities.refresh();
-    this.handles.refresh();
-    this.apps.refresh();
-    this.scheduled.refresh();
-    this.calls.refresh();
-  }
-
-  #refreshAfterLogin() {
-    this.emoji.refresh();
-    this.team.refresh();
-    this.health.refresh();
-    this.mail.refresh();
-  }
-
-  /** The rules of another cluster version may list other conversations, and give other rights. */
-  #upgraded() {
+  /** Another role or cluster version may list other conversations, and give other rights. */
+  #changedRules() {
     const { store } = this;
     this.markers.refresh();
-    this.refreshExtras();
-    this.directory.refresh();
-    this.#checkOwner();
+    this.renewals.announce('gap');
+    this.channelDetails.loadShown();
     if (store.shown) this.loadRights(store.shown);
   }
 
@@ -413,17 +339,7 @@ export class Client extends EventTarget {
     this.dispatchEvent(new Event('restored'));
     // At once, so that the elements drop their rows before new ones arrive under the same indexes.
     this.dispatchEvent(new Event('change'));
-    this.#learn();
     this.notice((t) => t.restored);
-  }
-
-  /** Fetches the details of the user's channels, where they are unknown. */
-  async #learn() {
-    if (this.#isLearning) return;
-    this.#isLearning = true;
-    const unknown = () => [...this.store.conversations.values()].filter((c) => c.isChannel && c.joined && c.isPrivate === null).slice(0, FEW);
-    for (let some = unknown(); some.length; some = unknown()) await Promise.all(some.map(({ id }) => this.loadAbout(id)));
-    this.#isLearning = false;
   }
 
   /** Fetches what is shown and missing, updates the elements and saves the state. The last two happen once for many changes. */
@@ -512,6 +428,7 @@ export class Client extends EventTarget {
   end() {
     this.calls.own?.hangUp();
     this.connection.stop();
+    this.renewals.stop();
     this.uploads.end();
     this.search.forget();
     this.#isOver = true;
@@ -538,8 +455,8 @@ export class Client extends EventTarget {
     if (id) this.assistants.visit(store.get(id), panel?.thread);
     if (id && before !== store.shown) {
       const conversation = store.get(id);
-      // In a large chat, the regular check must do.
-      if (!this.people.isPartial) this.retention.refresh();
+      // No event says that a channel has another age, unless the user is in it.
+      if (!conversation.joined) this.retention.refresh();
       if (conversation.isChannel) this.checkAbout(id);
       else if (this.people.hasAnswer) this.people.refresh();
       if (conversation.feed.loaded === 'yes') this.loadRights(id);
@@ -547,8 +464,9 @@ export class Client extends EventTarget {
     this.changed();
   }
 
-  /** Finds the message that a link leads to. @param {string} link @returns {Promise<{id: string, thread?: number, found: number}>} */
+  /** Finds the message that a link leads to. @param {string} link @returns {Promise<{id: string, thread?: number, found?: number}>} */
   async locate(link) {
+    if (isArchiveLink(link)) return locateArchived(this, link);
     const page = await this.connection.ask('messages', { link, limit: 1 });
     return { id: this.store.idOf(page) ?? '', thread: page.root?.index, found: page.found };
   }
@@ -558,35 +476,14 @@ export class Client extends EventTarget {
     return this.store.fetch(id, { limit: 1 }).catch(() => {});
   }
 
-  /** Fetches a channel's details in case a signal was lost, unless it is large and they are recent. @param {string} id */
+  /** Fetches a channel's details in case a signal was lost. @param {string} id */
   checkAbout(id) {
-    const conversation = this.store.get(id);
-    const lifetime = conversation.joined ? lifetimeOf(memberCountOf(conversation)) : 0;
-    if (!lifetime || Date.now() - (this.#describedAt.get(conversation) ?? 0) >= lifetime) this.loadAbout(id);
+    this.channelDetails.check(this.store.get(id));
   }
 
   /** Fetches a channel's members, subject and present name. @param {string} id @returns {Promise<void>} */
-  async loadAbout(id) {
-    const { store } = this;
-    const conversation = store.get(id);
-    const { journal } = conversation;
-    const { last, memberChanges } = journal;
-    try {
-      const answer = await this.connection.ask('about', { channel: conversation.name, limit: MOST_LISTED });
-      // The answer has no index, so it may be older than a change that has arrived meanwhile.
-      const hasChanged = journal.memberChanges !== memberChanges || journal.after(last).some(({ service }) => HAPPENINGS.includes(service));
-      if (hasChanged) return await this.loadAbout(id);
-      this.#describedAt.set(conversation, Date.now());
-      for (const user of answer.users) this.people.expect(user);
-      const channel = store.get(`#${answer.channel ?? conversation.name}`);
-      if (conversation.about && conversation.about.owner !== answer.owner) this.loadRights(id);
-      if (channel === conversation) store.adoptDetails(conversation, answer);
-      else if (conversation.id === store.shown) this.dispatchEvent(new CustomEvent('alias', { detail: channel.id }));
-    } catch {
-      // The conversation can be read without these details.
-    }
-    conversation.isPrivate ??= false;
-    this.changed();
+  loadAbout(id) {
+    return this.channelDetails.load(id);
   }
 
   /**

@@ -1,3 +1,4 @@
+import { isDeletion } from './deleted-accounts.js';
 import { afterEvent, isIncomplete, ofMessage } from './entry.js';
 
 /** @typedef {import('./connection.js').ChatEvent} ChatEvent */
@@ -127,7 +128,7 @@ export class Collection {
   #apply(event) {
     const isRecord = event.event === 'message' || event.event === 'happened';
     // All counts are read again after a gap, and once expired messages are erased.
-    const isGap = isRecord ? isIncomplete(event) : ['unread', 'left'].includes(event.event);
+    const isGap = isRecord ? isIncomplete(event) : ['unread', 'left'].includes(event.event) || isDeletion(event);
     for (const [index, entry] of this.#known) {
       if (isGap) this.#stale.add(index);
       if (isRecord && entry) this.#known.set(index, afterEvent(entry, event, this.client.user));

@@ -1,9 +1,7 @@
-import { throttle } from './throttle.js';
+import { refresher } from './refresher.js';
 
 /** As the service `custom_emoji` lists one. @typedef {{index: number, name: string, file: string, user?: string, may_remove?: boolean}} Listed */
 
-/** The minimum time between two fetches, and the time until a failed one is repeated, in milliseconds. */
-const [PAUSE, RETRY] = [1000, 10_000];
 /** Names in colons, one right after the other. They must stand alone: `10:30:45` and `std::io::Read` have none. */
 const NAMES = /(^|[^\w:/])((?::[^\s:]{1,100}:)+)(?![\w:])/gu;
 
@@ -14,20 +12,19 @@ export class CustomEmoji {
   mayAdd = false;
   /** Counts the changes of the list. */
   version = 0;
-  /** Fetches soon what has changed. */
-  refresh = throttle(() => this.fetch().catch(() => void setTimeout(this.refresh, RETRY)), PAUSE);
 
   /** The newest first. @type {Map<string, import('./emoji.js').Emoji>} */
   #byCode = new Map();
   /** Unknown names that have caused a fetch. One that stays unknown causes no more. @type {Set<string>} */
   #sought = new Set();
-  /** @type {Promise<void>} */
-  #fetching = Promise.resolve();
-  #chat;
+  /** Whether the next fetch also brings the known ones, with who has added them and who may remove them. */
+  #needsAll = false;
+  #client;
 
-  /** @param {import('./people.js').Chat} chat */
-  constructor(chat) {
-    this.#chat = chat;
+  /** @param {import('./client.js').Client} client */
+  constructor(client) {
+    this.#client = client;
+    this.refresh = refresher(client, () => this.#read(this.#needsAll));
   }
 
   /** For pickers and suggestions. @returns {import('./emoji.js').Emoji[]} */
@@ -63,25 +60,23 @@ export class CustomEmoji {
   /** @param {import('./connection.js').ChatEvent} event */
   hear({ event, removed }) {
     if (event === 'restored') this.#adopt([]);
-    else if (event !== 'emoji_changed') return;
-    else if (removed) this.#adopt(this.all.filter(({ file }) => file !== removed));
-    this.refresh();
+    if (event === 'emoji_changed' && removed) this.#adopt(this.all.filter(({ file }) => file !== removed));
   }
 
   /** Fetches what has changed. @param {boolean} [isAnew] also fetches who may remove the known ones @returns {Promise<void>} */
   fetch(isAnew = false) {
-    const fetched = this.#fetching.then(() => this.#read(isAnew));
-    this.#fetching = fetched.catch(() => {});
-    return fetched;
+    this.#needsAll ||= isAnew;
+    return this.refresh.now();
   }
 
   /** @param {boolean} isAnew @returns {Promise<void>} */
   async #read(isAnew) {
     const { version } = this;
+    this.#needsAll = false;
     const all = isAnew ? [] : [...this.all];
     let page;
     do {
-      page = await this.#chat.ask('custom_emoji', { after: all.at(-1)?.index });
+      page = await this.#client.connection.ask('custom_emoji', { after: all.at(-1)?.index });
       all.push(...page.emoji);
     } while (page.next);
     if (version !== this.version) return this.#read(isAnew);
@@ -90,7 +85,6 @@ export class CustomEmoji {
     const hasChanged = isAnew || all.length !== this.all.length;
     this.mayAdd = page.may_add;
     if (hasChanged) this.#adopt(all);
-    this.#chat.changed();
   }
 
   /** @param {Listed[]} all */

@@ -2,6 +2,8 @@
 const PAUSE = 30_000;
 /** The same while other answers confirm the version. */
 const LONG_PAUSE = 120_000;
+/** The same after a failure. Most other first fetches wait for the answer. */
+const RETRY = 5000;
 
 /** @typedef {{version?: number, services: string[]}} Offer */
 
@@ -19,12 +21,15 @@ export class Features {
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #timer;
   #chat;
-  #upgraded;
+  #answered;
 
-  /** @param {import('./people.js').Chat} chat @param {() => void} upgraded is called when the version has changed */
-  constructor(chat, upgraded) {
+  /**
+   * @param {import('./people.js').Chat} chat
+   * @param {(isUpgraded: boolean) => void} answered is called after the first answer, and when the version has changed
+   */
+  constructor(chat, answered) {
     this.#chat = chat;
-    this.#upgraded = upgraded;
+    this.#answered = answered;
   }
 
   /** Whether the chat has answered, now or at the visit that left the device's copy. @returns {boolean} */
@@ -69,10 +74,12 @@ export class Features {
     const answer = await this.#chat.ask('features').catch(() => undefined);
     if (answer) [this.#version, this.isUpgrading] = [answer.cluster_version, answer.supported_version > answer.cluster_version];
     this.#services = answer?.services ?? this.#services;
-    this.hasAnswer ||= !!answer;
+    const isFirst = !!answer && !this.hasAnswer;
+    this.hasAnswer ||= isFirst;
     this.#isAsking = false;
-    this.#timer = setTimeout(() => this.refresh(), PAUSE);
-    if (before && before !== this.#version) this.#upgraded();
+    this.#timer = setTimeout(() => this.refresh(), answer ? PAUSE : RETRY);
+    const isUpgraded = !!before && before !== this.#version;
+    if (isFirst || isUpgraded) this.#answered(isUpgraded);
     this.#chat.changed();
   }
 }

@@ -1,4 +1,5 @@
 /** The latest message of each private conversation, for the list that shows them. */
+import { isDeletion } from './deleted-accounts.js';
 import { isOlder, ofMessage } from './entry.js';
 import { PASSING } from './request-error.js';
 import { placeOf } from './store.js';
@@ -38,10 +39,10 @@ export class LastLines {
   }
 
   /** @param {import('./connection.js').ChatEvent} event */
-  hear({ event, before }) {
+  hear({ event, before, user }) {
     if (event === 'restored') this.#known.clear();
     for (const known of this.#known.values()) {
-      if (event === 'caught_up') known.heard = -1;
+      if (event === 'caught_up' || isDeletion({ event, user })) known.heard = -1;
       if (event === 'expired' && known.entry && isOlder(known.entry, Date.parse(before))) known.heard = -1;
     }
   }

@@ -58,8 +58,8 @@ export class LinkedMessages {
 
   /** Only members get a channel's events. @returns {Entry[]} */
   #unreported() {
-    const { store, preview } = this.#client;
-    return preview.isPaused ? [] : this.#messages.entries.filter(({ id }) => !store.get(id).joined);
+    const { store, renewals } = this.#client;
+    return renewals.isPaused ? [] : this.#messages.entries.filter(({ id }) => !store.get(id).joined);
   }
 
   #poll() {

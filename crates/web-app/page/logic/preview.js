@@ -1,3 +1,5 @@
+import { HAPPENINGS } from './entry.js';
+
 /** @typedef {import('./store.js').Conversation} Conversation */
 
 /** How often the chat is asked, in milliseconds. */
@@ -6,9 +8,6 @@ const LIMIT = 200;
 
 /** Keeps the shown channel current while the user is not in it. Only members get its events, so they are fetched from its history. */
 export class Preview {
-  /** Whether the page is hidden. Nothing is fetched then. */
-  isPaused = false;
-
   #isDue = false;
   #client;
 
@@ -28,11 +27,20 @@ export class Preview {
     }, PAUSE);
   }
 
+  /** Fetches what has no record in the history: who has joined and left, and what has expired. */
+  check() {
+    const { channelDetails, retention } = this.#client;
+    const channel = this.#previewed();
+    if (!channel) return;
+    retention.check(channel);
+    channelDetails.check(channel);
+  }
+
   /** @returns {Conversation | undefined} */
   #previewed() {
-    const { store } = this.#client;
+    const { store, renewals } = this.#client;
     const shown = store.shown ? store.get(store.shown) : undefined;
-    return !this.isPaused && shown && !shown.joined && shown.feed.loaded === 'yes' ? shown : undefined;
+    return !renewals.isPaused && shown && !shown.joined && shown.feed.loaded === 'yes' ? shown : undefined;
   }
 
   /** @returns {Promise<void>} */
@@ -46,6 +54,10 @@ export class Preview {
       const { messages } = await client.connection.ask('history', { channel: channel.name, after, limit: LIMIT });
       if (!messages.length || channel !== this.#previewed()) return;
       for (const record of messages) client.store.preview(channel, record);
+      /** @type {string[]} */
+      const services = messages.map((/** @type {{service?: string}} */ { service }) => service);
+      if (services.includes('retention')) client.retention.refresh();
+      if (services.some((service) => HAPPENINGS.includes(service))) client.loadRights(channel.id);
     } catch (/** @type {any} */ failure) {
       // After any other failure, the next fetch brings the same records.
       if (failure.reason !== 'no_such_channel' || channel !== this.#previewed()) return;

@@ -7,7 +7,7 @@ import { throttle } from './throttle.js';
 export const DAY = 24 * 3600_000;
 /** The longest age that the chat takes. */
 export const MOST_DAYS = 36_500;
-/** How often the ages are fetched, in milliseconds. No event announces that of the whole chat. */
+/** How often the ages are fetched, in milliseconds. That also finds what has expired without a signal. */
 const PAUSE = 60_000;
 /** A signal may come this long before its messages are erased, in milliseconds. */
 const ERASING = 3000;
@@ -61,9 +61,16 @@ export class Retention {
   /** @param {import('./connection.js').ChatEvent} event any event of the connection */
   hear(event) {
     const { store } = this.#client;
-    if (event.event === 'joined' && this.#client.connection.isReturning) return;
     if (event.event === 'expired') this.#expire(store.get(store.idOf(event) ?? ''), Date.parse(event.before));
-    else if (['caught_up', 'joined', 'restored'].includes(event.event) || (event.event === 'happened' && event.service === 'retention')) this.refresh();
+    if (event.event === 'happened' && event.service === 'retention') this.refresh();
+  }
+
+  /** Asks the chat about the messages of a conversation that are due by this device's clock. @param {Conversation} conversation */
+  check(conversation) {
+    const age = this.daysOf(conversation) * DAY;
+    const isDue = (/** @type {import('./entry.js').Entry} */ entry) => isOlder(entry, Date.now() - age) && hasContent(entry);
+    for (const feed of age ? this.#client.store.feedsOf(conversation) : []) feed.isStale ||= feed.entries.some(isDue);
+    this.#client.changed();
   }
 
   /** @param {Conversation} conversation @param {number} before a time */

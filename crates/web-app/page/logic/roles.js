@@ -5,18 +5,20 @@ const MEMBERSHIPS = ['joined', 'left', 'member_joined', 'member_left', 'caught_u
 /** The minimum time between two fetches of rights, in milliseconds. */
 const PAUSE = 1000;
 
-/** Fetches again what depends on roles, or on a guest's memberships. No record of a conversation announces such a change. */
+/** Notices when roles or a guest's memberships change the user's rights. No record of a conversation announces such a change. */
 export class RoleWatcher {
   /** The user's role, and who is a guest, in the last list of people. @type {{role: string, guests: string[]} | undefined} */
   #known;
   #client;
+  #changed;
   #checkRights;
 
-  /** @param {import('./client.js').Client} client @param {(id: string) => Promise<unknown>} loadRights */
-  constructor(client, loadRights) {
+  /** @param {import('./client.js').Client} client @param {() => void} changed is called when the user has another role */
+  constructor(client, changed) {
     this.#client = client;
+    this.#changed = changed;
     this.#checkRights = throttle(async () => {
-      if (client.store.shown) await loadRights(client.store.shown);
+      if (client.store.shown) await client.loadRights(client.store.shown);
     }, PAUSE);
   }
 
@@ -29,20 +31,19 @@ export class RoleWatcher {
   /** @param {import('./connection.js').ChatEvent} event */
   hear({ event, service }) {
     if (!MEMBERSHIPS.includes(event) && !(event === 'happened' && ['invite', 'remove'].includes(service))) return;
-    const { guest, people, directory, store } = this.#client;
-    if (guest) for (const list of [people, directory]) list.refresh();
+    const { guest, store } = this.#client;
     if (store.shown?.startsWith('@') && (guest || this.#partner?.guest)) this.#checkRights();
   }
 
   /** Compares a new list of people with the one before. */
   check() {
-    const { people, directory, accountNews, user } = this.#client;
+    const { people, user } = this.#client;
     const { admin, guest } = people.get(user) ?? {};
     const [before, partner] = [this.#known, this.#partner];
     const role = admin ? 'admin' : guest ? 'guest' : 'member';
     this.#known = { role, guests: people.all().flatMap((person) => (person.guest ? person.user : [])) };
     if (!before) return;
-    if (before.role !== role) for (const list of [directory, accountNews]) list.refresh();
-    if (before.role !== role || (partner && before.guests.includes(partner.user) !== !!partner.guest)) this.#checkRights();
+    if (before.role !== role) this.#changed();
+    else if (partner && before.guests.includes(partner.user) !== !!partner.guest) this.#checkRights();
   }
 }

@@ -326,6 +326,9 @@ export class Store {
     const others = group ? users.filter((/** @type {string} */ user) => user !== this.user).sort(byName.compare) : null;
     const members = others?.length === 0 ? [this.user] : others;
     const about = { subject, owner, users, isDefault, ...(unlisted > 0 && { unlisted }), ...(announcements && { posters }) };
+    // A join has no record, so an unknown member means that its signal was lost.
+    const known = conversation.about;
+    if (known && !known.unlisted && users.some((/** @type {string} */ user) => !known.users.includes(user))) conversation.feed.isStale = true;
     Object.assign(conversation, { isPrivate, title, isArchived: archived, group: members, about });
     // A new channel has the name of one that is gone.
     if (conversation.ending?.reason !== 'removed') conversation.ending = null;

@@ -1,5 +1,4 @@
-/** The time until a failed fetch is repeated, in milliseconds. */
-const RETRY = 10_000;
+import { refresher } from './refresher.js';
 
 /** The team's name and picture, and whether its devices may keep copies. */
 export class Team {
@@ -13,25 +12,11 @@ export class Team {
   hasAdmin = true;
   /** Whether the chat has answered. */
   hasAnswer = false;
-  /** @type {ReturnType<typeof setTimeout> | undefined} */
-  #timer;
 
   /** @param {import('./client.js').Client} client */
   constructor(client) {
     this.client = client;
-  }
-
-  /** @param {import('./connection.js').ChatEvent} event */
-  hear({ event }) {
-    if (event === 'team_changed') this.refresh();
-  }
-
-  /** Fetches the team. A failure must not keep the page from learning that copies are off. */
-  refresh() {
-    this.#fetch().catch(() => {
-      clearTimeout(this.#timer);
-      this.#timer = setTimeout(() => this.refresh(), RETRY);
-    });
+    this.refresh = refresher(client, () => this.#fetch());
   }
 
   /** An empty name removes it. @param {string} name @returns {Promise<void>} */
@@ -52,7 +37,7 @@ export class Team {
   /** @param {string} service @param {object} keys @returns {Promise<void>} */
   async #change(service, keys) {
     await this.client.connection.ask(service, keys);
-    await this.#fetch();
+    await this.refresh.now();
   }
 
   /** @returns {Promise<void>} */
@@ -63,6 +48,5 @@ export class Team {
     this.areCopiesOff = !!device_copies_off;
     this.hasAdmin = !!has_admin;
     this.hasAnswer = true;
-    this.client.changed();
   }
 }

@@ -2,6 +2,7 @@
 
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::TIME;
+use papo_protocol::log::Name;
 use papo_protocol::operation::{OperationHandler, SetTeamName};
 use papo_protocol::{Refusal, Signal};
 use serde_json::json;
@@ -73,4 +74,31 @@ fn everybody_learns_that_an_administrator_has_turned_the_copies_on_devices_off()
 
     chat.must("bia", "device_copies", json!({"off": false}));
     assert_eq!(chat.ask("gil", "team", json!({})), Ok(json!({"has_admin": true})));
+}
+
+#[test]
+fn people_who_share_no_channel_hear_of_changes_but_guests_do_not() {
+    let mut chat = team();
+    chat.invite("edu", false);
+    for user in ["bia", "gil"] {
+        chat.ask(user, "presence", json!({})).unwrap();
+    }
+    let person = |user: &str| Signal::Person { user: user.into() };
+    for (author, service, keys, signal, expected) in [
+        ("edu", "profile", json!({"display_name": "Eduardo"}), person("edu"), &["bia", "edu"][..]),
+        ("ana", "forget", json!({"user": "edu"}), person(Name::DELETED_USER), &["bia"]),
+        ("ana", "channel", json!({"channel": "obras"}), Signal::TeamChanged, &["bia"]),
+        ("ana", "delete_channel", json!({"channel": "obras"}), Signal::TeamChanged, &["bia"]),
+        ("ana", "channel", json!({"channel": "cofre", "private": true}), Signal::TeamChanged, &[]),
+        ("ana", "delete_channel", json!({"channel": "cofre"}), Signal::TeamChanged, &[]),
+        ("ana", "retention", json!({"days": 9, "whole_chat": true}), Signal::TeamChanged, &["bia", "gil"]),
+    ] {
+        chat.must(author, service, keys);
+        chat.live.announce(&chat.state, chat.accepted.last().unwrap());
+        let signals = chat.live.signals.take_signals();
+        let mut receivers: Vec<_> =
+            signals.iter().filter(|(_, sent)| *sent == signal).map(|(topic, _)| topic.of.name()).collect();
+        receivers.sort_unstable();
+        assert_eq!(receivers, expected, "{service}");
+    }
 }

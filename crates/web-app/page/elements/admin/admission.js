@@ -8,26 +8,20 @@ import { commandHint } from '../entrance.js';
 import { answerOf } from './answer.js';
 
 /** @typedef {import('../../logic/client.js').Client} Client */
+/** Changes the rules, and shows the new ones. @typedef {(keys: object) => Promise<void>} Save */
 
 const texts = t.admin.security;
 
 /** The rules among which an administrator chooses. Only an operator closes registration. */
 const CHOICES = ['auto', 'invite', 'open'];
 
-/** @param {Client} client @param {object} keys @returns {Promise<boolean>} */
-async function save(client, keys) {
-  await client.connection.ask('admission', keys);
-  return true;
-}
-
-/** @param {Client} client @param {string} rule The rule in force. @returns {HTMLElement} */
-function registrationChoice(client, rule) {
+/** @param {string} rule The rule in force. @param {Save} save @returns {HTMLElement} */
+function registrationChoice(rule, save) {
   const radios = CHOICES.map((value) => h('input', { type: 'radio', name: 'registration', value, checked: value === rule, onchange: () => element.requestSubmit() }));
   const choose = async () => {
     const registration = radios.find((radio) => radio.checked)?.value ?? rule;
     if (registration === 'open' && !(await confirm(texts.confirmOpen))) return;
-    await save(client, { registration });
-    rule = registration;
+    await save({ registration });
   };
   const showRule = () => radios.forEach((radio) => (radio.checked = radio.value === rule));
   const options = radios.map((radio) => checkbox(radio, texts.rules[radio.value][0], texts.rules[radio.value][1]));
@@ -35,20 +29,23 @@ function registrationChoice(client, rule) {
   return element;
 }
 
-/** @param {Client} client @param {boolean} isOn @param {boolean} isFixed @returns {HTMLElement} */
-function keylessSwitch(client, isOn, isFixed) {
+/** @param {boolean} isOn @param {boolean} isFixed @param {Save} save @returns {HTMLElement} */
+function keylessSwitch(isOn, isFixed, save) {
   const { label, hint, fixed, question } = texts.keyless;
-  const change = async (/** @type {boolean} */ keyless) => (!keyless || (await confirm(question))) && save(client, { keyless });
-  const rule = ruleSwitch({ name: 'keyless', label, hint: isFixed ? fixed : hint, isOn }, change);
-  rule.querySelector('input')?.toggleAttribute('disabled', isFixed);
-  return rule;
+  const change = async (/** @type {boolean} */ keyless) => (!keyless || (await confirm(question))) && save({ keyless });
+  return ruleSwitch({ name: 'keyless', label, hint: isFixed ? fixed : hint, isOn, isFixed }, change);
 }
 
 /** @param {string} rule @returns {HTMLElement} */
 const fixedRegistration = (rule) => h('div', { 'data-registration': rule }, h('p', null, texts.rules[rule].join('. ')), commandHint(texts.fixed));
 
 /** @param {Client} client @returns {HTMLElement} */
-export const admissionRules = (client) => answerOf(client, 'admission_rules', (rules) => [
-  keep('registration', rules.registration_fixed ? fixedRegistration(rules.registration) : registrationChoice(client, rules.registration)),
-  keep('keyless', keylessSwitch(client, rules.keyless, rules.keyless_fixed)),
-]);
+export const admissionRules = (client) => answerOf(client, 'admission_rules', (rules, renew) => {
+  const { registration, registration_fixed: isFixed } = rules;
+  /** @type {Save} */
+  const save = (keys) => client.connection.ask('admission', keys).then(renew);
+  return [
+    keep(`${registration} ${isFixed}`, isFixed ? fixedRegistration(registration) : registrationChoice(registration, save)),
+    keylessSwitch(rules.keyless, rules.keyless_fixed, save),
+  ];
+});

@@ -16,30 +16,25 @@ import { answerOf } from './answer.js';
 
 const texts = t.admin.security;
 
-/** @param {boolean} isRequired @returns {Promise<boolean>} whether it was done */
+/** @param {boolean} isRequired @returns {Promise<void>} */
 async function requireFactor(isRequired) {
   const { requireTitle, requireText, requireAction, ownFirst } = t.tokens.factor;
-  if (isRequired && !(await confirm({ title: requireTitle, text: requireText, action: requireAction, isSafe: true }))) return false;
+  if (isRequired && !(await confirm({ title: requireTitle, text: requireText, action: requireAction, isSafe: true }))) return;
   await askSession('require_second_factor', { remove: !isRequired }).catch(explain({ second_factor_required: ownFirst }));
-  return true;
 }
 
 /** @param {Client} client @returns {HTMLElement} */
 function factorPart(client) {
   const { title, require: label, requireHint: hint } = t.tokens.factor;
-  const rule = (/** @type {boolean} */ isOn) => keep('required', ruleSwitch({ name: 'factor-required', label, hint, isOn }, requireFactor));
-  return section({ title }, answerOf(client, 'second_factor', ({ required }) => [rule(!!required)]));
+  return section({ title }, answerOf(client, 'second_factor', ({ required }, renew) =>
+    [ruleSwitch({ name: 'factor-required', label, hint, isOn: !!required }, (isOn) => requireFactor(isOn).then(renew))]));
 }
 
 /** @param {Client} client @returns {HTMLElement} */
 function devicesPart(client) {
-  const allowCopies = async (/** @type {boolean} */ isOn) => {
-    await client.team.setCopiesOff(!isOn);
-    return true;
-  };
   const { title, label, hint } = texts.copies;
-  const rule = (/** @type {boolean} */ isOn) => keep('copies', ruleSwitch({ name: 'device-copies', label, hint, isOn }, allowCopies));
-  return section({ title }, answerOf(client, 'team', ({ device_copies_off }) => [rule(!device_copies_off)]));
+  return section({ title }, answerOf(client, 'team', ({ device_copies_off: isOff }, renew) =>
+    [ruleSwitch({ name: 'device-copies', label, hint, isOn: !isOff }, (isOn) => client.team.setCopiesOff(!isOn).then(renew))]));
 }
 
 class SecuritySection extends View {
@@ -48,10 +43,10 @@ class SecuritySection extends View {
 
   build() {
     this.classList.add('sections');
-    withProvider((provider) => {
+    this.keepCurrent(() => withProvider((provider) => {
       this.#provider = provider?.label;
       this.client.changed();
-    });
+    }));
   }
 
   render() {

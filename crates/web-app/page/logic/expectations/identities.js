@@ -46,14 +46,17 @@ export class Identities {
       this.#noteDrafts();
       for (const conversation of store.conversations.values()) if (!conversation.joined) conversation.identity = undefined;
     }
-    if (event === 'caught_up' || event === 'restored' || PLACE_CHANGES.includes(reason)) {
-      this.#checked = new WeakSet();
-      this.refresh();
-    }
+    if (PLACE_CHANGES.includes(reason)) this.outdate();
     // A channel may be replaced so fast that the user never seems to have left it.
     const isAdmitted = (event === 'member_joined' || service === 'invite') && user === this.#client.user;
     if (isAdmitted || event === 'joined' || service === 'make_public') this.#doubt(`#${channel}`);
     if (event === 'person') this.#doubt(`@${user}`);
+  }
+
+  /** Any name may have passed to another channel or account. */
+  outdate() {
+    this.#checked = new WeakSet();
+    this.refresh();
   }
 
   /** Follows new conversations and drafts. */

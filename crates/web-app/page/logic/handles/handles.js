@@ -4,8 +4,6 @@ import { refresher } from '../refresher.js';
 
 /** As the service `handles` reports it. @typedef {{handle: string, channel?: string, members?: number, joined?: boolean, by?: string}} Handle */
 
-/** The events after which there may be other handles, or others that call the user. */
-const CHANGES = ['team_changed', 'joined', 'left', 'caught_up', 'restored'];
 const SIGN = new RegExp(AT_SIGN, 'u');
 /** What makes a handle the beginning of a longer word. */
 const GOES_ON = new RegExp(`^[-_.]?${WORD_LETTER}`, 'u');
@@ -66,11 +64,15 @@ export class Handles {
     return this.all.filter(({ handle }) => isNamed(handle.toLowerCase()));
   }
 
-  /** @param {import('../connection.js').ChatEvent} event */
+  /** Mentions that the page has missed arrive before it has caught up. @param {import('../connection.js').ChatEvent} event */
   hear({ event }) {
-    if (!CHANGES.includes(event)) return;
+    if (event === 'login') this.#isOutdated = true;
+  }
+
+  /** There may be other handles, or others that call the user. */
+  outdate() {
     this.#isOutdated = true;
-    if (!this.#client.connection.isReturning) this.refresh();
+    this.refresh();
   }
 
   /** @param {string} channel @param {string} handle an empty one removes the present one @returns {Promise<void>} */

@@ -73,7 +73,6 @@ export class DeviceCopy {
     this.inbox = new Inbox(client);
     if (!device) return;
     if (device.rows) this.#adopt(device.rows);
-    client.people.alsoWatched = () => this.messages().flatMap(namedIn).filter((name) => !client.handles.find(name));
     client.addEventListener('heard', (event) => this.#hear(/** @type {CustomEvent} */ (event).detail));
     client.addEventListener('change', () => {
       this.#followPolicy();
@@ -119,10 +118,14 @@ export class DeviceCopy {
     return !['connecting', 'online'].includes(this.#client.connection.state);
   }
 
+  /** All entries that the device has, some of them twice. @returns {Entry[]} */
+  get entries() {
+    return [...this.inbox.entries, ...[...this.#rows.values()].flatMap(({ entries }) => entries)];
+  }
+
   /** All messages that the device has, in order. @returns {Entry[]} */
   messages() {
-    const all = [...this.inbox.entries, ...[...this.#rows.values()].flatMap(({ entries }) => entries)];
-    const oldestFirst = all.filter(({ service }) => !service).sort((a, b) => a.index - b.index || a.asOf - b.asOf);
+    const oldestFirst = this.entries.filter(({ service }) => !service).sort((a, b) => a.index - b.index || a.asOf - b.asOf);
     return [...new Map(oldestFirst.map((entry) => [entry.index, entry])).values()];
   }
 
@@ -195,18 +198,12 @@ export class DeviceCopy {
     this.#doubtInbox(conversation, isDoubtful);
   }
 
-  /** No record says that an account was deleted, and messages that were fetched earlier still carry its name. @param {string[]} users */
-  dropPeople(users) {
-    const names = users.map((user) => JSON.stringify(user));
-    if (!names.length) return;
-    const hasName = (/** @type {object} */ value) => {
-      const stored = JSON.stringify(value);
-      return names.some((name) => stored.includes(name));
-    };
+  /** Erases all that has an entry which may be outdated, until it is fetched again. @param {(entry: Entry) => boolean} isDoubtful */
+  drop(isDoubtful) {
     for (const [conversation, { entries }] of this.#rows) {
-      if (hasName(entries)) this.#refetch(conversation);
+      if (entries.some(isDoubtful)) this.#refetch(conversation);
     }
-    this.inbox.messages.doubt(hasName);
+    this.inbox.messages.doubt(isDoubtful);
     this.#inboxSource = undefined;
     this.#writeInbox();
   }
@@ -461,10 +458,6 @@ export class DeviceCopy {
 
 /** The people whose display names a message shows. @param {Entry} entry @returns {string[]} */
 const shownIn = ({ from, mentions = [] }) => [from, ...mentions];
-
-/** The people and handles that a message names. @param {Entry} entry @returns {string[]} */
-const namedIn = ({ from, bot, mentions = [], reactions = {}, repliers = [], last_reply }) =>
-  [...(bot ? [] : [from]), ...mentions, ...Object.values(reactions).flat(), ...repliers, ...(last_reply ? [last_reply.user] : [])];
 
 /** @param {unknown[] | undefined} one @param {unknown[]} other @returns {boolean} */
 const isSameList = (one, other) => one?.length === other.length && one.every((item, n) => item === other[n]);

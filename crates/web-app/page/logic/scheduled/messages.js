@@ -42,8 +42,7 @@ export class ScheduledMessages {
   hear({ event, write }) {
     if (event === 'restored') this.all = [];
     // A signal may be lost, so the answer to the user's own write counts too.
-    const isAnswer = ['schedule', 'unschedule'].includes(write?.request.service);
-    if (isAnswer || ['scheduled_changed', 'caught_up', 'restored'].includes(event)) this.refresh();
+    if (['schedule', 'unschedule'].includes(write?.request.service)) this.refresh();
   }
 
   /** @param {Scheduled} scheduled @param {{message?: string, at?: string, now?: boolean}} changes @returns {Promise<void>} */

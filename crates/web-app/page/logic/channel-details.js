@@ -1,0 +1,124 @@
+import { isDeletion } from './deleted-accounts.js';
+import { HAPPENINGS } from './entry.js';
+import { lifetimeOf, spreadFor, staggered } from './long-lists.js';
+import { memberCountOf, MOST_LISTED } from './members.js';
+import { throttle } from './throttle.js';
+
+/** @typedef {import('./store.js').Conversation} Conversation */
+
+/** The number of channels whose details are fetched in parallel. */
+const FEW = 4;
+/** The minimum time between two checks of the shown channel's owner, and of all groups, in milliseconds. */
+const PAUSE = 1000;
+
+/** Fetches the members, owners, subjects and present names of channels, where records do not bring them. */
+export class ChannelDetails {
+  /** Fetches the details of the user's groups, whose members are their names. */
+  checkGroups = throttle(() => this.#loadAll(this.#joined().filter(({ group }) => group)), PAUSE);
+  /** Fetches those of the shown channel, however recent they are. */
+  loadShown = throttle(async () => {
+    if (this.#shown) await this.load(this.#shown.id);
+  }, PAUSE);
+
+  #isLearning = false;
+  /** @type {WeakMap<Conversation, number>} */
+  #loadedAt = new WeakMap();
+  #checkShownWithin = staggered(() => this.checkShown());
+  #client;
+
+  /** @param {import('./client.js').Client} client */
+  constructor(client) {
+    this.#client = client;
+  }
+
+  /** @returns {Conversation | undefined} */
+  get #shown() {
+    const { store } = this.#client;
+    return store.shown?.startsWith('#') ? store.get(store.shown) : undefined;
+  }
+
+  /** @returns {Conversation[]} */
+  #joined() {
+    return [...this.#client.store.conversations.values()].filter(({ isChannel, joined }) => isChannel && joined);
+  }
+
+  /** @param {import('./connection.js').ChatEvent} event any event of the connection */
+  hear(event) {
+    if (event.event === 'joined' || event.event === 'restored') this.#learn();
+    if (event.event === 'person') this.#hearPerson(event);
+    const channel = event.channel && this.#client.store.find(`#${event.channel}`);
+    if (!channel) return;
+    const isRestricted = event.event === 'happened' && event.service === 'announcements';
+    const hasOtherMembers = ['member_joined', 'member_left'].includes(event.event) || (event.event === 'happened' && event.service === 'invite');
+    if (isRestricted) this.#loadedAt.delete(channel);
+    if ((channel === this.#shown && (isRestricted || event.event === 'left')) || (channel.group && hasOtherMembers)) this.load(channel.id);
+  }
+
+  /** Somebody has changed. They may also have inherited a channel, which no event announces. @param {import('./connection.js').ChatEvent} event */
+  #hearPerson(event) {
+    const { people, user } = this.#client;
+    const spread = event.user === user ? 0 : spreadFor(people.size);
+    if (!spread) return this.loadShown();
+    const about = this.#shown?.about;
+    const keepsOwner = about?.owner && about.owner !== event.user && (about.unlisted || about.users.includes(about.owner));
+    if (!keepsOwner || (isDeletion(event) && !people.isPartial)) this.#checkShownWithin(spread);
+  }
+
+  /** A partial list of people learns by name that the owner of the shown channel was deleted. */
+  checkOwner() {
+    const { people } = this.#client;
+    const owner = people.isPartial && this.#shown?.about?.owner;
+    if (owner && people.lacks(owner)) this.loadShown();
+  }
+
+  /** A channel of the user that has no details yet is about to get them. */
+  checkShown() {
+    const shown = this.#shown;
+    if (shown && (shown.about || !shown.joined)) this.check(shown);
+  }
+
+  /** Fetches a channel's details in case a signal was lost, unless it is large and they are recent. @param {Conversation} channel */
+  check(channel) {
+    const lifetime = lifetimeOf(memberCountOf(channel));
+    if (!lifetime || Date.now() - (this.#loadedAt.get(channel) ?? 0) >= lifetime) this.load(channel.id);
+  }
+
+  /** @param {string} id @returns {Promise<void>} */
+  async load(id) {
+    const client = this.#client;
+    const { store } = client;
+    const conversation = store.get(id);
+    const { journal } = conversation;
+    const { last, memberChanges } = journal;
+    try {
+      const answer = await client.connection.ask('about', { channel: conversation.name, limit: MOST_LISTED });
+      // The answer has no index, so it may be older than a change that has arrived meanwhile.
+      const hasChanged = journal.memberChanges !== memberChanges || journal.after(last).some(({ service }) => HAPPENINGS.includes(service));
+      if (hasChanged) return await this.load(id);
+      this.#loadedAt.set(conversation, Date.now());
+      for (const user of answer.users) client.people.expect(user);
+      const channel = store.get(`#${answer.channel ?? conversation.name}`);
+      if (conversation.about && conversation.about.owner !== answer.owner) client.loadRights(id);
+      if (channel === conversation) store.adoptDetails(conversation, answer);
+      else if (conversation.id === store.shown) client.dispatchEvent(new CustomEvent('alias', { detail: channel.id }));
+    } catch {
+      // The conversation can be read without these details.
+    }
+    conversation.isPrivate ??= false;
+    client.changed();
+  }
+
+  /** Fetches the details of the user's channels, where they are unknown. @returns {Promise<void>} */
+  async #learn() {
+    if (this.#isLearning) return;
+    this.#isLearning = true;
+    const unknown = () => this.#joined().filter(({ isPrivate }) => isPrivate === null).slice(0, FEW);
+    for (let some = unknown(); some.length; some = unknown()) await this.#loadAll(some);
+    this.#isLearning = false;
+  }
+
+  /** @param {Conversation[]} channels @returns {Promise<void>} */
+  async #loadAll(channels) {
+    for (let at = 0; at < channels.length; at += FEW) await Promise.all(channels.slice(at, at + FEW).map(({ id }) => this.load(id)));
+  }
+}
