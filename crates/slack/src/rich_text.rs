@@ -1,11 +1,16 @@
 //! The parts of a `rich_text` block, whose texts are literal and carry their style beside them.
 
-use papo_markup::write;
+mod reading;
+mod runs;
+mod writer;
+
+use papo_markup::{time, write};
 use serde_json::Value;
 
-use crate::angle::{date, link};
+use self::runs::Run;
+use self::writer::Margin;
 use crate::fields::Origin;
-use crate::{calls, elements, quick};
+use crate::{calls, date, elements};
 
 pub(crate) fn render(origin: Origin, part: &Value) -> String {
     let elements = origin.items(&part["elements"]);
@@ -13,77 +18,53 @@ pub(crate) fn render(origin: Origin, part: &Value) -> String {
         "rich_text_preformatted" => {
             match origin.until_full(elements.map(|it| words(origin, it))).concat().trim_matches('\n') {
                 code if code.trim().is_empty() => String::new(),
-                code => write::code_block(code, ""),
+                code => write::code_block(&time::in_utc(&without_calls(origin, code)), ""),
             }
         }
-        "rich_text_quote" => origin.join(section(origin, part).lines().map(|line| format!("> {line}")), "\n"),
+        "rich_text_quote" => section(origin, part, Margin { first: "> ", others: "> " }),
         "rich_text_list" => {
             // Four spaces would begin code, unless the outer lists are there, as they are in what people have typed.
             let deepest = if origin == Origin::Hook { 1 } else { 8 };
             let indentation = "   ".repeat(part["indent"].as_u64().unwrap_or(0).min(deepest) as usize);
             let first = part["offset"].as_u64().unwrap_or(0).min(1_000_000) + 1;
             let item = |(item, number): (&Value, u64)| {
-                let marker = if part["style"] == "ordered" { format!("{number}.") } else { "-".to_owned() };
-                format!("{indentation}{marker} {}", section(origin, item).replace('\n', "\n  "))
+                let first = if part["style"] == "ordered" { format!("{number}. ") } else { "- ".to_owned() };
+                let item = section(origin, item, Margin { first: &first, others: &" ".repeat(first.len()) });
+                origin.until_full(item.lines().map(|line| format!("{indentation}{line}"))).join("\n")
             };
             origin.join(elements.zip(first..).map(item), "\n")
         }
-        "rich_text_section" => section(origin, part),
+        "rich_text_section" => section(origin, part, Margin::default()),
         _ if origin == Origin::Hook && elements.len() == 0 => elements::render(part),
-        _ => section(origin, part),
+        _ => section(origin, part, Margin::default()),
     }
 }
 
-fn section(origin: Origin, section: &Value) -> String {
-    let markdown = run(origin, section, true);
-    let touches = |pair: &[Value]| {
-        pair.iter().any(|it| it["style"].is_object())
-            && !words(origin, &pair[0]).ends_with(char::is_whitespace)
-            && !words(origin, &pair[1]).starts_with(char::is_whitespace)
+fn section(origin: Origin, section: &Value, margin: Margin<'_>) -> String {
+    let elements = origin.items(&section["elements"]);
+    let text = |element: &Value| {
+        let words = words(origin, element);
+        if element["style"]["code"] == true { without_calls(origin, &words) } else { words }
     };
-    if origin == Origin::Hook || !origin.items(&section["elements"]).as_slice().windows(2).any(touches) {
-        return markdown;
-    }
-    // People begin and end a style anywhere, also where its marks would show.
-    write::simplest(markdown, run(origin, section, false))
+    let texts = origin.until_full(elements.clone().map(text));
+    let addresses: Vec<_> = elements.clone().take(texts.len()).map(|it| address(origin, it)).collect();
+    let runs = elements
+        .zip(&texts)
+        .zip(&addresses)
+        .map(|((element, text), address)| Run::new(element, text, address));
+    writer::write(origin, &runs.collect::<Vec<_>>(), margin)
 }
 
-fn run(origin: Origin, section: &Value, has_emphasis: bool) -> String {
-    let elements = origin.items(&section["elements"]).as_slice();
-    let is_word = |c: char| c.is_ascii_alphanumeric();
-    let parts = elements.iter().enumerate().map(|(at, element)| {
-        let own = words(origin, element);
-        let before = at.checked_sub(1).is_some_and(|at| words(origin, &elements[at]).ends_with(is_word));
-        let after = elements.get(at + 1).is_some_and(|next| words(origin, next).starts_with(is_word));
-        // Emphasis cannot begin or end inside a word.
-        let is_inside =
-            before && !own.starts_with(char::is_whitespace) || after && !own.ends_with(char::is_whitespace);
-        // Each line of a link repeats its address.
-        origin
-            .until_full(own.split('\n').map(|line| styled(origin, element, line, is_inside || !has_emphasis)))
-            .join("\n")
-    });
-    origin.until_full(parts).concat().trim().to_owned()
+/// Code calls nobody. An import has no tags, and uses one of their characters for the names that it fills in later.
+fn without_calls(origin: Origin, code: &str) -> String {
+    if origin == Origin::Hook { calls::without_tags(code) } else { code.to_owned() }
 }
 
-fn styled(origin: Origin, element: &Value, line: &str, is_inside_word: bool) -> String {
-    let content = line.trim();
-    if content.is_empty() {
-        return line.to_owned();
-    }
-    let has = |style: &str| element["style"][style] == true;
-    let mut markdown = if has("code") { write::code(content) } else { quick::plain(content) };
-    if element["type"] == "link"
-        || origin == Origin::Hook && element["type"] != "emoji" && element["url"].is_string()
-    {
-        markdown = link(&markdown, &origin.text(&element["url"]));
-    }
-    for (style, mark) in [("italic", "_"), ("bold", "**"), ("strike", "~~")] {
-        if has(style) && !is_inside_word {
-            markdown = quick::emphasis(mark, &markdown);
-        }
-    }
-    line.replacen(content, &markdown, 1)
+/// Where an element leads. It is empty for one that is no link.
+fn address(origin: Origin, element: &Value) -> String {
+    let kind = &element["type"];
+    let is_link = kind == "link" || kind == "date" || origin == Origin::Hook && kind != "emoji";
+    if is_link { origin.text(&element["url"]) } else { String::new() }
 }
 
 /// Returns an element's text without its style.
@@ -103,7 +84,7 @@ pub(crate) fn words(origin: Origin, element: &Value) -> String {
         "usergroup" => mention("usergroup_id"),
         "broadcast" => mention("range"),
         "channel" => format!("#{}", field("channel_id")),
-        "date" => date(&field("timestamp"), &field("fallback")).unwrap_or_default(),
+        "date" => date::of_element(origin, element),
         "link" if field("text").is_empty() => field("url"),
         kind if origin != Origin::Hook || kind == "text" || !field("text").is_empty() => field("text"),
         _ if !element["elements"].is_null() => {
