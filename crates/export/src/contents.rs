@@ -1,6 +1,6 @@
 //! Chooses the people, conversations and emoji of an export. One that is limited to a person or a channel has only those that it needs.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use papo_protocol::FileInfo;
 use papo_protocol::clock::{WallTime, timestamp};
@@ -10,7 +10,9 @@ use papo_protocol::wire::names;
 use papo_service::Failure;
 
 use crate::files::Copier;
+use crate::mentions::Mentions;
 use crate::model::{Contents, Conversation, Kind, Person};
+use crate::quotes::Quotes;
 use crate::source::Source;
 
 /// For each [`TakeoutMessage::conversation`], its position in [`Contents::conversations`].
@@ -22,9 +24,12 @@ const FORMER_HOOK: Index = 1 << 62;
 /// What the messages refer to.
 pub(crate) struct Census {
     accounts: BTreeMap<Index, TakeoutPerson>,
+    /// The accounts that are not deleted, by the keys of their names.
+    holders: HashMap<String, Index>,
     conversations: BTreeMap<(Index, Index), Activity>,
-    /// Those who wrote or reacted.
+    /// Those whom the messages show.
     people: BTreeSet<Index>,
+    quotes: Quotes,
     /// Each with whether it is used.
     emoji: BTreeMap<String, (FileInfo, bool)>,
     file_bytes: u64,
@@ -42,12 +47,22 @@ impl Census {
         let emoji = source.list(TakeoutPart::Emoji, |page| page.emoji)?.into_iter().rev();
         let emoji = emoji.map(|(name, picture)| (name, (picture, false))).collect();
         let accounts = source.list(TakeoutPart::People, |page| page.people)?;
+        let listed = accounts.iter().filter(|account| account.listed);
+        let holders = listed.map(|account| (names::key(&account.person.user), account.index)).collect();
         let accounts = accounts.into_iter().map(|account| (account.index, account)).collect();
-        Ok(Self { accounts, conversations: BTreeMap::new(), people: BTreeSet::new(), emoji, file_bytes: 0 })
+        Ok(Self {
+            accounts,
+            holders,
+            conversations: BTreeMap::new(),
+            people: BTreeSet::new(),
+            quotes: Quotes::default(),
+            emoji,
+            file_bytes: 0,
+        })
     }
 
-    /// Also gives the message of a webhook an author of its own, if a person has taken its name.
-    pub(crate) fn count(&mut self, message: &mut TakeoutMessage) {
+    /// Returns the message's mentions. Also gives the message of a webhook an author of its own, if a person has taken its name.
+    pub(crate) fn count(&mut self, message: &mut TakeoutMessage) -> Mentions {
         if message.present.bot
             && let Some(account) = self.accounts.get(&message.author).filter(|account| is_person(account))
         {
@@ -58,8 +73,11 @@ impl Census {
         let activity = self.conversations.entry(message.conversation).or_default();
         self.people.insert(message.author);
         activity.first = activity.first.into_iter().chain(timestamp::parse(&message.present.timestamp)).min();
-        let Some(text) = &message.present.message else { return };
+        let Some(text) = &message.present.message else { return Mentions::default() };
         activity.messages += 1;
+        let mentions = Mentions::of(message, &self.accounts, &self.holders);
+        self.people.extend(mentions.people().chain(message.pinned_by).chain(message.missed.iter().copied()));
+        self.quotes.expect(text);
         self.people.extend(message.reactions.iter().flat_map(|(_, people)| people));
         self.file_bytes += message.present.files.iter().map(|file| file.size).sum::<u64>();
         let texts = message.reactions.iter().map(|(emoji, _)| emoji).chain([text]);
@@ -68,6 +86,7 @@ impl Census {
                 *is_used = true;
             }
         }
+        mentions
     }
 
     /// Completes the contents, and copies their pictures.
@@ -80,11 +99,12 @@ impl Census {
         copier.expect(self.file_bytes);
         let is_whole = contents.limits.user.is_none() && contents.limits.channel.is_none();
         let (positions, needed) = self.add_conversations(contents, source)?;
+        contents.quotes = self.quotes;
         let only = contents.limits.user.as_deref().map(names::key);
         for mut account in self.accounts.into_values() {
             let key = names::key(&account.person.user);
             let holds_name = account.index < FORMER_HOOK && account.person.user != Name::DELETED_USER;
-            let is_subject = holds_name && only.as_ref() == Some(&key);
+            let is_subject = account.duplicate || holds_name && only.as_ref() == Some(&key);
             if needed.contains(&account.index) || account.listed && is_whole || is_subject {
                 if !contents.limits.addresses && !is_subject {
                     account.person.email = None;
@@ -97,7 +117,6 @@ impl Census {
                     .map(|file| copier.copy_picture(source, file))
                     .transpose()?
                     .flatten();
-                contents.names.extend(holds_name.then_some((key, account.index)));
                 contents.people.insert(account.index, person(account, picture));
             }
         }
@@ -190,7 +209,7 @@ fn former_hook(namesake: &TakeoutPerson) -> TakeoutPerson {
     hook
 }
 
-fn person(TakeoutPerson { id, person, .. }: TakeoutPerson, picture: Option<String>) -> Person {
+fn person(TakeoutPerson { id, person, duplicate, .. }: TakeoutPerson, picture: Option<String>) -> Person {
     Person {
         key: id,
         name: Some(person.user).filter(|name| name != Name::DELETED_USER),
@@ -201,6 +220,7 @@ fn person(TakeoutPerson { id, person, .. }: TakeoutPerson, picture: Option<Strin
         is_guest: person.guest,
         is_bot: person.bot,
         is_deactivated: person.removed,
+        is_duplicate: duplicate,
     }
 }
 
@@ -214,6 +234,7 @@ fn channel(channel: TakeoutChannel) -> Conversation {
         key: channel.id,
         kind,
         name,
+        first_name: channel.first_name,
         subject: channel.subject,
         owner: channel.owner,
         members: channel.members,

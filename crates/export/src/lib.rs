@@ -7,8 +7,10 @@
 mod contents;
 mod files;
 mod html;
+mod mentions;
 mod model;
 mod paths;
+mod quotes;
 mod restrictions;
 mod slack;
 mod source;
@@ -89,14 +91,23 @@ pub fn write(
     let mut census = Census::new(&mut source)?;
     let mut timelines = Timelines::new();
     source.each_message(|mut message| {
-        census.count(&mut message);
-        timelines.push(message)
+        let mentions = census.count(&mut message);
+        timelines.push(message, mentions)
     })?;
     let mut copier = Copier::new(&mut target, file_path, contents.limits.no_files);
     let positions = census.fill(&mut contents, &mut source, &mut copier)?;
     let messages = contents.conversations.iter().map(|conversation| conversation.messages).sum();
-    let threads = timelines.into_threads(&positions, messages, |file| copier.copy(&mut source, file))?;
+    let threads = timelines.into_threads(&positions, messages, |message| {
+        message.files.iter_mut().try_for_each(|file| copier.copy(&mut source, file))?;
+        contents.quotes.offer(message);
+        Ok(())
+    })?;
     drop(positions);
+    if is_for_a_move {
+        for guest in slack::guests_without_channel(&contents) {
+            contents.restrictions.add_guest_without_channel(&contents.people[&guest]);
+        }
+    }
     let (files, lost_files) = copier.counts();
     let mut writer: Box<dyn Writer> = match format {
         Format::Slack => Box::new(slack::Archive::new(&contents)),
@@ -104,13 +115,17 @@ pub fn write(
     };
     feed(&mut *writer, &mut target, &contents, threads)?;
     target.finish()?;
+    let mut notes = contents.restrictions.lines(is_for_a_move);
+    if let Some(duplicates) = contents.duplicates() {
+        notes.push(format!("The export includes the same person's other accounts: {duplicates}"));
+    }
     Ok(Summary {
         people: contents.people.len(),
         conversations: contents.conversations.len(),
         messages,
         files,
         lost_files,
-        notes: contents.restrictions.lines(is_for_a_move),
+        notes,
     })
 }
 

@@ -1,14 +1,15 @@
 //! What a takeout holds, whichever format it is written in, and how a format gets it.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 use papo_protocol::FileId;
 use papo_protocol::clock::WallTime;
 use papo_protocol::log::Index;
-use papo_protocol::wire::names;
 use serde::{Deserialize, Serialize};
 
+use crate::mentions::Mentions;
+use crate::quotes::Quotes;
 use crate::restrictions::Restrictions;
 
 /// A folder or a zip, which takes one file at a time. What is written goes into the file that was begun last.
@@ -45,34 +46,31 @@ pub(crate) struct Contents {
     pub(crate) limits: Limits,
     /// Everybody to whom a conversation or a message refers is among them.
     pub(crate) people: BTreeMap<Index, Person>,
-    /// Those who are not deleted, by the keys of their names.
-    pub(crate) names: HashMap<String, Index>,
     pub(crate) conversations: Vec<Conversation>,
     /// The paths of the custom emoji, by their names without colons.
     pub(crate) emoji: BTreeMap<String, String>,
+    pub(crate) quotes: Quotes,
     pub(crate) restrictions: Restrictions,
 }
 
 impl Contents {
-    /// The person whom a word after an `@` means in that message. Somebody else may have that name by now.
-    pub(crate) fn mentioned(&self, message: &Message, word: &str) -> Option<&Person> {
-        let key = names::key(word);
-        let holder = self.names.get(&key);
-        // The chat itself goes by the name in such a message.
-        let Some(mentioned) = &message.mentioned else { return self.people.get(holder?) };
-        if let Some(holder) = holder.filter(|holder| mentioned.contains(holder)) {
-            return self.people.get(holder);
-        }
-        let people = mentioned.iter().filter_map(|index| self.people.get(index));
-        let mut fitting = people.filter(|person| person.is_also_known_as(&key));
-        fitting.next().filter(|_| fitting.next().is_none())
+    /// The names of the other accounts of [`Limits::user`], if there are any.
+    pub(crate) fn duplicates(&self) -> Option<String> {
+        let duplicates = self.people.values().filter(|person| person.is_duplicate);
+        let names: Vec<_> = duplicates.filter_map(|person| person.name.as_deref()).collect();
+        (!names.is_empty()).then(|| names.join(", "))
+    }
+
+    /// The messages that are shown under this one, because it forwards them or links to them.
+    pub(crate) fn quoted_by(&self, message: &Message) -> Vec<&Message> {
+        self.quotes.under(message, &self.conversations)
     }
 }
 
 /// Which part of the history is written.
 #[derive(Clone, Debug, Default)]
 pub struct Limits {
-    /// Only what this account wrote, and all of its direct conversations and groups.
+    /// Only what this account and its duplicates wrote, and all of their direct conversations and groups.
     pub user: Option<String>,
     /// Only this channel.
     pub channel: Option<String>,
@@ -102,15 +100,14 @@ pub(crate) struct Person {
     pub(crate) is_guest: bool,
     pub(crate) is_bot: bool,
     pub(crate) is_deactivated: bool,
+    /// Whether it is another account of [`Limits::user`].
+    pub(crate) is_duplicate: bool,
 }
 
 impl Person {
-    /// Whether their name or their display name begins with the words of this key.
-    fn is_also_known_as(&self, key: &str) -> bool {
-        let begins_so = |name: &String| {
-            names::key(name).strip_prefix(key).is_some_and(|rest| rest.is_empty() || rest.starts_with(' '))
-        };
-        self.name.iter().chain(&self.display_name).any(begins_so)
+    /// The name that the chat shows; `None` if the account is deleted.
+    pub(crate) fn shown_name(&self) -> Option<&str> {
+        self.display_name.as_deref().or(self.name.as_deref())
     }
 }
 
@@ -130,6 +127,8 @@ pub(crate) struct Conversation {
     pub(crate) kind: Kind,
     /// The present name of a channel; empty for a group or a direct conversation.
     pub(crate) name: String,
+    /// The name with which a channel was made, if it was renamed.
+    pub(crate) first_name: Option<String>,
     pub(crate) subject: Option<String>,
     pub(crate) owner: Option<Index>,
     pub(crate) members: Vec<Index>,
@@ -153,6 +152,10 @@ pub(crate) enum Absence {
 pub(crate) struct Message {
     /// Unique in the takeout.
     pub(crate) index: Index,
+    /// Its position in [`Contents::conversations`].
+    pub(crate) conversation: usize,
+    /// What ends its address in the chat.
+    pub(crate) link: String,
     /// Whole microseconds, and unique in its conversation.
     pub(crate) time: WallTime,
     /// If set, this only stands in for the first message of a thread. It has an index, a time and `replies`. Only a deleted one has an author.
@@ -160,12 +163,13 @@ pub(crate) struct Message {
     pub(crate) author: Index,
     /// Markdown, as it was typed. A poll is a text with reactions.
     pub(crate) text: String,
-    /// The accounts that its text mentions, if the chat has decided that.
-    pub(crate) mentioned: Option<Vec<Index>>,
+    pub(crate) mentions: Mentions,
     pub(crate) edited: Option<WallTime>,
     /// As `#rrggbb`.
     pub(crate) color: Option<String>,
     pub(crate) is_pinned: bool,
+    /// It is unknown for a pin from another chat.
+    pub(crate) pinned_by: Option<Index>,
     pub(crate) is_reply: bool,
     pub(crate) also_to_channel: bool,
     /// How many replies follow it.
@@ -173,6 +177,39 @@ pub(crate) struct Message {
     /// Each emoji or `:custom:` with its people, in the order given. Skin tones are apart.
     pub(crate) reactions: Vec<(String, Vec<Index>)>,
     pub(crate) files: Vec<File>,
+    pub(crate) preview: Option<Preview>,
+    pub(crate) call: Option<Call>,
+    /// The title that a bot has given its thread.
+    pub(crate) thread_title: Option<String>,
+}
+
+/// What the page behind a message's link says of itself, as plain texts.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct Preview {
+    pub(crate) address: String,
+    pub(crate) title: String,
+    pub(crate) description: Option<String>,
+}
+
+/// The call that a message has started.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct Call {
+    /// `None` while it is going on.
+    pub(crate) seconds: Option<u32>,
+    /// The people for whom it rang, and who never joined.
+    pub(crate) missed: Vec<Index>,
+}
+
+impl Call {
+    /// How long it took, rounded as in the chat.
+    pub(crate) fn duration(&self) -> Option<String> {
+        let seconds = self.seconds?;
+        Some(match seconds.saturating_add(30) / 60 {
+            _ if seconds < 60 => format!("{seconds} s"),
+            minutes @ ..60 => format!("{minutes} min"),
+            minutes => format!("{} h {} min", minutes / 60, minutes % 60),
+        })
+    }
 }
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]

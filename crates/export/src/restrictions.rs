@@ -5,6 +5,8 @@ use std::collections::BTreeMap;
 use papo_protocol::log::Index;
 use papo_protocol::query::{TakeoutChannel, TakeoutPage, TakeoutPerson};
 
+use crate::model::Person;
+
 const SUSPENDED: &str =
     "These people have no address in the export, because `papo logout` has suspended theirs:";
 const HEADING: &str = "The export cannot hold these restrictions. Repeat them after a move:";
@@ -37,6 +39,13 @@ impl Restrictions {
             self.add("have a second factor", person.second_factor.then(|| name.clone()));
             self.add("have only single sign-on", person.sso_only.then(|| name.clone()));
         }
+    }
+
+    pub(crate) fn add_guest_without_channel(&mut self, guest: &Person) {
+        self.add(
+            "are guests, but come as deactivated members because they are in no exported channel",
+            guest.name.clone(),
+        );
     }
 
     pub(crate) fn add_channel(&mut self, channel: &TakeoutChannel, people: &BTreeMap<Index, TakeoutPerson>) {

@@ -5,12 +5,13 @@ use std::io;
 use papo_import_formats::sorter::Key;
 use papo_protocol::clock::{WallTime, timestamp};
 use papo_protocol::log::Index;
-use papo_protocol::query::TakeoutMessage;
+use papo_protocol::query::{LinkPreview, TakeoutMessage};
 use papo_service::stage::Stage;
 use serde::{Deserialize, Serialize};
 
 use crate::contents::Positions;
-use crate::model::{Absence, File, Message};
+use crate::mentions::Mentions;
+use crate::model::{Absence, Call, File, Message, Preview};
 use crate::spool::Spool;
 
 /// The least time from a root to its replies. Mattermost sorts by milliseconds, and drops a reply that it meets before its root.
@@ -39,7 +40,7 @@ impl Timelines {
         Self(Spool::new())
     }
 
-    pub(crate) fn push(&mut self, found: TakeoutMessage) -> io::Result<()> {
+    pub(crate) fn push(&mut self, found: TakeoutMessage, mentions: Mentions) -> io::Result<()> {
         let micros = |time: &str| timestamp::parse(time).unwrap_or_default().as_micros();
         let (one, other) = found.conversation;
         let index = found.present.index;
@@ -51,7 +52,7 @@ impl Timelines {
         }
         self.0.push(
             [one, other, time, index],
-            &Item::Message(root.unwrap_or((time, index)), Box::new(message(found))),
+            &Item::Message(root.unwrap_or((time, index)), Box::new(message(found, mentions))),
         )
     }
 
@@ -60,7 +61,7 @@ impl Timelines {
         self,
         positions: &Positions,
         total: u64,
-        mut copy: impl FnMut(&mut File) -> io::Result<()>,
+        mut complete: impl FnMut(&mut Message) -> io::Result<()>,
     ) -> io::Result<Spool<Message>> {
         let mut stage = Stage::new("sorting", "messages").with_total(total);
         let mut threads = Spool::new();
@@ -78,7 +79,8 @@ impl Timelines {
             };
             previous = Some((position, micros));
             message.time = WallTime::from_nanos(micros.cast_signed().saturating_mul(1000));
-            message.files.iter_mut().try_for_each(&mut copy)?;
+            message.conversation = position as usize;
+            complete(&mut message)?;
             threads.push([position, thread.0, thread.1, micros], &message)
         })?;
         Ok(threads)
@@ -103,19 +105,29 @@ impl Timelines {
     }
 }
 
-fn message(TakeoutMessage { present, author, reactions, mentioned, .. }: TakeoutMessage) -> Message {
+fn message(found: TakeoutMessage, mentions: Mentions) -> Message {
+    let TakeoutMessage { present, author, reactions, pinned_by, missed, .. } = found;
     let bare = Message { index: present.index, author, ..Message::default() };
     let Some(text) = present.message else { return Message { absence: Some(Absence::Deleted), ..bare } };
     Message {
         text,
-        mentioned,
+        link: present.link,
+        mentions,
         edited: present.edited.as_deref().and_then(timestamp::parse),
         color: present.color.map(|color| color.to_string()),
         is_pinned: present.pinned,
+        pinned_by,
         is_reply: present.reply_to.is_some(),
         also_to_channel: present.also_to_channel,
         reactions,
         files: present.files.into_iter().map(File::from).collect(),
+        preview: present.preview.map(|LinkPreview { address, title, description, .. }| Preview {
+            address,
+            title,
+            description,
+        }),
+        call: present.call_state.map(|call| Call { seconds: call.seconds, missed }),
+        thread_title: present.thread_title,
         ..bare
     }
 }
@@ -134,7 +146,7 @@ mod tests {
             found.present.message = Some("oi".to_owned());
             found.present.timestamp = "2026-01-01T00:00:00Z".to_owned();
             found.root_timestamp = Some(found.present.timestamp.clone());
-            timelines.push(found).expect("there is room");
+            timelines.push(found, Mentions::default()).expect("there is room");
         }
         let threads = timelines.into_threads(&[((0, 0), 0)].into(), 5, |_| Ok(())).expect("there is room");
         let mut fed = Vec::new();

@@ -229,6 +229,10 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
         message["caption"] = json!(text);
         message["repliers"] = json!([user]);
     }
+    // This one was recorded before it had these keys.
+    if service == "own_messages" {
+        (message["edited"], message["mentions"]) = (Value::Null, json!([]));
+    }
     let deleted = json!({
         "index": 2, "user": user, "message": null, "timestamp": time, "link": "2-1", "reactions": {}, "replies": 1,
     });

@@ -122,3 +122,30 @@ fn the_start_is_audited_unless_it_is_refused() {
     assert_eq!(event["user"], "bia");
     assert_eq!(event["channels"], json!([]), "Ana is not in that channel");
 }
+
+#[test]
+fn a_person_has_the_messages_of_their_duplicates() {
+    let chat = &mut team();
+    publish(chat, "bia", "geral", "da bia");
+    publish(chat, "caio", "geral", "do caio");
+    chat.must("ana", "message", json!({"dst": "caio", "message": "para caio"}));
+    for (same, expected) in [(true, json!(["da bia", "do caio", "para caio"])), (false, json!(["da bia"]))] {
+        chat.must("ana", "twin", json!({"user": "bia", "other": "caio", "same": same}));
+        assert_eq!(texts(chat, json!({"person": "bia", "private": true})), expected);
+    }
+}
+
+#[test]
+fn own_messages_have_the_present_name_of_a_channel_only_for_its_readers() {
+    let chat = &mut team();
+    chat.must("bia", "invite", json!({"channel": "cofre", "user": "caio"}));
+    let sent = publish(chat, "caio", "cofre", "oi");
+    chat.must("caio", "edit", json!({"target": sent, "message": "oi, @bia"}));
+    chat.must("bia", "rename", json!({"channel": "cofre", "title": "planos"}));
+    let own =
+        |chat: &mut MemoryChat| chat.ask("caio", "own_messages", json!({})).unwrap()["messages"][0].take();
+    let message = own(chat);
+    assert!(message["title"] == "planos" && message["edited"].is_string(), "{message}");
+    chat.must("caio", "leave", json!({"channel": "cofre"}));
+    assert!(own(chat)["title"].is_null());
+}

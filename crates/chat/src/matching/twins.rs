@@ -62,7 +62,7 @@ pub(crate) fn active_duplicates(chat: &ChatState, user: Index) -> impl Iterator<
 }
 
 /// The other accounts of the same person, also by way of a third one.
-fn twins(chat: &ChatState, user: Index) -> impl Iterator<Item = Index> {
+pub(crate) fn twins(chat: &ChatState, user: Index) -> impl Iterator<Item = Index> {
     let mut found = BTreeSet::from([user]);
     let mut unvisited = vec![user];
     while let Some(one) = unvisited.pop() {

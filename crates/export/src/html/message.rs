@@ -3,7 +3,7 @@
 use maud::{Markup, html};
 
 use super::layout::tag;
-use super::poll::Poll;
+use super::poll::{self, Poll};
 use super::{ROOT, Site};
 use crate::model::{Absence, Message};
 
@@ -38,11 +38,15 @@ impl Site<'_> {
     }
 
     fn message_head(self, message: &Message) -> Markup {
+        let pinned = match message.pinned_by {
+            Some(person) => format!("{} {}", self.say("Fixada por", "Pinned by"), self.name(person)),
+            None => self.say("Fixada", "Pinned").to_owned(),
+        };
         html! {
             div.head {
                 (self.signature(message.author)) " "
                 a.note href={ "#m" (message.index) } { (self.time(message.time)) }
-                (tag(message.is_pinned, self.say("Fixada", "Pinned")))
+                (tag(message.is_pinned, &pinned))
                 (tag(message.also_to_channel, self.say("Enviada também para a conversa", "Also sent to the conversation")))
             }
         }
@@ -50,12 +54,13 @@ impl Site<'_> {
 
     fn message_body(self, message: &Message) -> Markup {
         let poll = Poll::parse(&message.text);
-        let is_vote = |emoji: &str| poll.as_ref().is_some_and(|poll| poll.has_option(emoji));
+        let is_vote = |emoji: &str| poll.is_some() && poll::is_vote(emoji);
         let text = match &poll {
             Some(poll) => self.poll(poll, message),
             None => self.text(message, &message.text),
         };
         html! {
+            @if let Some(title) = &message.thread_title { div { strong { bdi { (title) } } } }
             @if let Some(color) = &message.color {
                 div.colored style={ "border-color:" (color) } { (text) }
             } @else {
@@ -65,6 +70,7 @@ impl Site<'_> {
                 div.note { (self.say("Editada em ", "Edited ")) (self.time(edited)) }
             }
             @for file in &message.files { (self.file(file)) }
+            (self.cards(message))
             @for (emoji, people) in message.reactions.iter().filter(|(emoji, _)| !is_vote(emoji)) {
                 span.reaction {
                     (self.with_custom_emoji(emoji)) " " (people.len()) " "

@@ -2,6 +2,7 @@
 //!
 //! The templates escape every text. Each page also forbids scripts, and [`file_path`] keeps attached files from running.
 
+mod cards;
 mod conversation;
 mod files;
 mod layout;

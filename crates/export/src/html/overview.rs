@@ -62,6 +62,9 @@ impl Site<'_> {
         let limits = &self.contents.limits;
         html! {
             @if let Some(user) = &limits.user { (fact(self.say("Só a pessoa", "Only the person"), user)) }
+            @if let Some(duplicates) = limits.user.as_ref().and_then(|_| self.contents.duplicates()) {
+                (fact(self.say("Outras contas da pessoa", "The person's other accounts"), duplicates))
+            }
             @if let Some(since) = limits.since { (fact(self.say("Desde", "From"), self.time(since))) }
             @if let Some(until) = limits.until { (fact(self.say("Até", "Until"), self.time(until))) }
         }

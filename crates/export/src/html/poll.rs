@@ -28,9 +28,14 @@ impl<'a> Poll<'a> {
         (poll.options.len() > 1).then_some(poll)
     }
 
-    pub(super) fn has_option(&self, emoji: &str) -> bool {
+    fn has_option(&self, emoji: &str) -> bool {
         self.options.iter().any(|(option, _)| number(emoji) == Some(*option))
     }
+}
+
+/// Whether a reaction to a poll is a vote. That for an option which an edit has removed is not shown.
+pub(super) fn is_vote(emoji: &str) -> bool {
+    number(emoji).is_some()
 }
 
 /// The value of the numbered emoji with which a text begins.

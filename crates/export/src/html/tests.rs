@@ -5,7 +5,7 @@ use papo_protocol::clock::WallTime;
 
 use super::conversation::PAGE_BYTES;
 use super::*;
-use crate::model::{Absence, File, Person};
+use crate::model::{Absence, Call, File, Person, Preview};
 
 const FIRST_PAGE: &str = "conversations/ana-C1/1.html";
 
@@ -75,7 +75,17 @@ fn texts_stay_text() {
     file.path = Some(file_path(&file));
     let text =
         format!("{name} `{name}` [a](javascript:alert(1)) ![b](https://example.org/b.png)\n```\n{name}\n```");
-    let message = Message { files: vec![file], reactions: vec![(name.into(), vec![0])], ..message(&text) };
+    let message = Message {
+        files: vec![file],
+        reactions: vec![(name.into(), vec![0])],
+        preview: Some(Preview {
+            address: "javascript:a".into(),
+            title: name.into(),
+            description: Some(name.into()),
+        }),
+        thread_title: Some(name.into()),
+        ..message(&text)
+    };
     let mut pages = pages(name, [message]);
     pages.remove("style.css");
     assert_eq!(pages.len(), 4);
@@ -148,4 +158,17 @@ fn a_poll_shows_its_votes_apart_from_other_reactions() {
     let parts =
         ["0 votos", "1 voto: <bdi>ana", "class=\"reaction\"", "At 12:30 <img", "../../files/1/papo.png"];
     assert_eq!(parts.map(|part| page.matches(part).count()), [1, 1, 1, 1, 3], "{page}");
+}
+
+#[test]
+fn a_call_shows_how_long_it_took_and_who_missed_it() {
+    for (seconds, missed, expected) in [
+        (Some(45), vec![0], "</strong> · 45 s · Perdida por <bdi>ana</bdi>"),
+        (Some(3585), vec![], "Chamada encerrada</strong> · 1 h 0 min</div>"),
+        (None, vec![], "Em chamada"),
+    ] {
+        let page =
+            &pages("ana", [Message { call: Some(Call { seconds, missed }), ..message("📞") }])[FIRST_PAGE];
+        assert!(page.contains(expected), "{page}");
+    }
 }

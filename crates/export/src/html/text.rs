@@ -3,18 +3,20 @@
 use std::panic::AssertUnwindSafe;
 
 use maud::{Markup, html};
-use papo_markup::{Align, Crowd, Node};
+use papo_markup::{Align, Node};
+use papo_protocol::log::Index;
 use papo_service::contain_panic;
 
 use super::files::address;
 use super::{ROOT, Site};
+use crate::mentions::Meant;
 use crate::model::Message;
 
 impl Site<'_> {
     pub(super) fn text(self, message: &Message, markdown: &str) -> Markup {
-        let is_known =
-            |word: &str| self.contents.mentioned(message, word).is_some() || Crowd::of(word).is_some();
-        let parse = || papo_markup::parse(markdown, |word| is_known(word).then(String::new));
+        // A mention carries the index of its person, and nothing if it calls several.
+        let index = |meant| if let Meant::Person(index) = meant { index.to_string() } else { String::new() };
+        let parse = || papo_markup::parse(markdown, |word| message.mentions.find(word).map(index));
         let as_typed = || vec![Node::Text(markdown.to_owned())];
         let tree = contain_panic("markdown", AssertUnwindSafe(parse)).unwrap_or_else(as_typed);
         html! {
@@ -39,8 +41,8 @@ impl Site<'_> {
             Node::Item { .. } => html! { li { (inner()) } },
             Node::Task { done, .. } => html! { @if *done { "☑ " } @else { "☐ " } },
             Node::Table { align, children } => self.table(align, children),
-            Node::Cell { .. } => inner(),
-            Node::Verbatim { .. } => html! { div.verbatim { (inner()) } },
+            Node::Cell { .. } | Node::Time { .. } => inner(),
+            Node::Verbatim { children } => self.verbatim(children),
             Node::Strong { .. } => html! { strong { (inner()) } },
             Node::Emphasis { .. } => html! { em { (inner()) } },
             Node::Strike { .. } => html! { s { (inner()) } },
@@ -50,10 +52,29 @@ impl Site<'_> {
             }
             Node::Code { text } => html! { code { (text) } },
             Node::Block { text, .. } => html! { pre { code { (text) } } },
-            Node::Mention { text, .. } => html! { bdi.mention { (text) } },
+            Node::Mention { user, text } => {
+                user.parse().map_or_else(|_| html! { bdi.mention { (text) } }, |index| self.mention(index))
+            }
             Node::Break => html! { br; },
             Node::Rule => html! { hr; },
             Node::Text(text) => self.with_custom_emoji(text),
+        }
+    }
+
+    /// Shows the present name, as the chat does. Somebody else may have the typed one by now.
+    fn mention(self, person: Index) -> Markup {
+        let account = self.contents.people[&person].name.as_deref().unwrap_or_default();
+        html! { bdi.mention title={ "@" (account) } { "@" (self.name(person)) } }
+    }
+
+    /// Names stay as they were typed, so that columns line up.
+    fn verbatim(self, paragraphs: &[Node]) -> Markup {
+        html! {
+            div.verbatim {
+                @for node in paragraphs.iter().flat_map(Node::children) {
+                    @if let Node::Mention { text, .. } = node { bdi.mention { (text) } } @else { (self.node(node)) }
+                }
+            }
         }
     }
 

@@ -45,9 +45,7 @@ impl<'a> Site<'a> {
     }
 
     pub(super) fn name(self, id: Index) -> &'a str {
-        let person = &self.contents.people[&id];
-        let name = person.display_name.as_deref().or(person.name.as_deref());
-        name.unwrap_or(self.say("(conta apagada)", "(deleted account)"))
+        self.contents.people[&id].shown_name().unwrap_or(self.say("(conta apagada)", "(deleted account)"))
     }
 
     pub(super) fn names(self, people: &[Index]) -> Markup {

@@ -1,6 +1,6 @@
 //! The lists of people, conversations and emoji, and the ids and names that they give.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::{BTreeSet, HashMap, HashSet};
 use std::io;
 
 use papo_import_formats::{EMOJI_LIST, NO_EMAIL_DOMAIN};
@@ -9,10 +9,9 @@ use papo_protocol::log::Index;
 use papo_protocol::operation::CreateGroup;
 use papo_protocol::wire::names;
 use serde_json::{Value, json};
-use unicode_normalization::UnicodeNormalization;
 
+use super::names::{channel_name, make_unique, user_name};
 use crate::model::{Contents, Conversation, Kind, Output, Person};
-use crate::paths::safe_name;
 
 const LISTS: [(&str, Kind); 4] = [
     ("channels.json", Kind::Public),
@@ -20,19 +19,17 @@ const LISTS: [(&str, Kind); 4] = [
     ("mpims.json", Kind::Group),
     ("dms.json", Kind::Direct),
 ];
-/// Mattermost takes 64, and a key may be added.
-const NAME_LETTERS: usize = 50;
 /// Mattermost gives these to nobody.
 const RESERVED_USER_NAMES: [&str; 5] = ["all", "channel", "here", "matterbot", "system"];
-/// Every team of Mattermost begins with these channels, and all its people are in them.
-const DEFAULT_CHANNEL_NAMES: [&str; 2] = ["town-square", "off-topic"];
 
 pub(super) struct Directory<'a> {
     pub(super) contents: &'a Contents,
     /// In the order of the conversations.
     pub(super) places: Vec<Place>,
-    /// The positions of the public channels, by the keys of their names.
+    /// The positions of the public channels, by the keys of their present and first names.
     channels: HashMap<String, usize>,
+    /// The keys of the names of channels that have several words, by their first words.
+    longer_names: HashMap<String, Vec<String>>,
 }
 
 pub(super) struct Place {
@@ -57,14 +54,19 @@ impl<'a> Directory<'a> {
         named.retain(|(_, conversation)| conversation.kind != Kind::Direct);
         // A name that needs no change stays with its channel.
         named.sort_by_cached_key(|(position, listed)| places[*position].folder != listed.name.to_lowercase());
-        let mut channels = HashMap::new();
+        let (mut channels, mut longer_names) = (HashMap::new(), HashMap::<_, Vec<_>>::new());
         for (position, conversation) in named {
             make_unique(&mut places[position].folder, &conversation.key, &mut taken);
-            if conversation.kind == Kind::Public {
-                channels.insert(names::key(&conversation.name), position);
+            for key in conversation.first_name.iter().chain([&conversation.name]).map(|name| names::key(name))
+            {
+                if let Some((first, _)) = key.split_once(' ') {
+                    longer_names.entry(first.to_owned()).or_default().push(key);
+                } else if conversation.kind == Kind::Public {
+                    channels.insert(key, position);
+                }
             }
         }
-        Self { contents, places, channels }
+        Self { contents, places, channels, longer_names }
     }
 
     pub(super) fn user_id(&self, person: Index) -> String {
@@ -75,8 +77,15 @@ impl<'a> Directory<'a> {
         people.iter().map(|person| self.user_id(*person)).collect()
     }
 
-    pub(super) fn public_channel(&self, name: &str) -> Option<&Place> {
-        self.channels.get(&names::key(name)).map(|position| &self.places[*position])
+    /// The channel that a word after a `#` in this text names. There is none if the word only begins the name of another one.
+    pub(super) fn public_channel(&self, word: &str, text: &str) -> Option<&Place> {
+        let key = names::key(word);
+        let position = self.channels.get(&key)?;
+        let is_part = self.longer_names.get(&key).is_some_and(|longer| {
+            let text = names::key(text);
+            longer.iter().any(|name| text.contains(&format!("#{name}")))
+        });
+        (!is_part).then(|| &self.places[*position])
     }
 
     pub(super) fn write(&self, out: &mut dyn Output) -> io::Result<()> {
@@ -109,30 +118,36 @@ impl<'a> Directory<'a> {
         let people = &self.contents.people;
         let owner =
             people.values().find(|person| person.is_admin && !person.is_deactivated).map(|owner| &owner.key);
-        let mut taken = HashSet::from(RESERVED_USER_NAMES.map(str::to_owned));
+        let (mut names, stranded) = (user_names(self.contents), guests_without_channel(self.contents));
         let mut addresses = HashSet::new();
-        people.values().map(move |person| {
-            let mut name = user_name(person.name.as_deref().unwrap_or("deleted-account"));
-            make_unique(&mut name, &person.key, &mut taken);
-            let shown = person.display_name.as_ref().or(person.name.as_ref()).unwrap_or(&name);
+        people.iter().map(move |(index, person)| {
+            let name = names.remove(index).expect("everybody has a name");
+            let shown = person.shown_name().unwrap_or(&name);
             // Importers need an address, and merge people who have the same one.
             let email = person.email.clone().filter(|email| addresses.insert(email.to_lowercase()));
             let email =
                 email.unwrap_or_else(|| format!("{}{NO_EMAIL_DOMAIN}", user_id(person).to_lowercase()));
-            json!({
+            let is_deactivated = person.is_deactivated || person.name.is_none();
+            let mut user = json!({
                 "id": user_id(person),
                 "team_id": format!("T{}", self.contents.team_key),
                 "name": name,
                 "real_name": shown,
                 "profile": { "real_name": shown, "display_name": shown, "first_name": shown, "email": email },
-                "deleted": person.is_deactivated || person.name.is_none(),
+                "deleted": is_deactivated,
                 "is_admin": person.is_admin,
                 "is_owner": owner == Some(&person.key),
                 "is_primary_owner": owner == Some(&person.key),
                 "is_restricted": person.is_guest,
                 "is_bot": person.is_bot,
                 "papo": { "name": person.name, "picture": person.picture },
-            })
+            });
+            if stranded.contains(index) {
+                (user["is_restricted"], user["deleted"]) = (false.into(), true.into());
+                (user["papo"]["is_restricted"], user["papo"]["deleted"]) =
+                    (true.into(), is_deactivated.into());
+            }
+            user
         })
     }
 
@@ -163,6 +178,34 @@ impl<'a> Directory<'a> {
     }
 }
 
+/// mmetl drops such a guest with all their threads. So they are listed as deactivated members, who cannot log in either.
+pub(crate) fn guests_without_channel(contents: &Contents) -> BTreeSet<Index> {
+    let guests = contents.people.iter().filter(|(_, person)| person.is_guest && !person.is_bot);
+    let mut guests: BTreeSet<_> = guests.map(|(index, _)| *index).collect();
+    let channels =
+        contents.conversations.iter().filter(|it| matches!(listed_kind(it), Kind::Public | Kind::Private));
+    for member in channels.flat_map(|channel| &channel.members) {
+        guests.remove(member);
+    }
+    guests
+}
+
+fn user_names(contents: &Contents) -> HashMap<Index, String> {
+    let wanted = |person: &Person| user_name(person.name.as_deref().unwrap_or("deleted-account"));
+    let mut all: Vec<_> =
+        contents.people.iter().map(|(index, person)| (*index, person, wanted(person))).collect();
+    // A name that needs no change stays with its account, or a plain `@name` would lead to somebody else.
+    all.sort_by_key(|(_, person, name)| {
+        (!person.name.as_ref().is_some_and(|own| own.eq_ignore_ascii_case(name)), person.is_deactivated)
+    });
+    let mut taken = HashSet::from(RESERVED_USER_NAMES.map(str::to_owned));
+    let unique = |(index, person, mut name): (Index, &Person, String)| {
+        make_unique(&mut name, &person.key, &mut taken);
+        (index, name)
+    };
+    all.into_iter().map(unique).collect()
+}
+
 /// Importers would mix a group that has shrunk to two people into their direct conversation.
 fn listed_kind(conversation: &Conversation) -> Kind {
     match conversation.kind {
@@ -182,40 +225,6 @@ fn place(conversation @ Conversation { key, kind, name, .. }: &Conversation) -> 
     }
 }
 
-/// The nearest name that Slack and Mattermost allow.
-fn user_name(name: &str) -> String {
-    let name = reduced(&name.replace(' ', "."));
-    if name.starts_with(char::is_alphanumeric) { name } else { "user".to_owned() }
-}
-
-/// The nearest name that importers leave as it is. Mattermost merges the channels whose names become equal, private ones too.
-fn channel_name(name: &str, kind: Kind) -> String {
-    let name = reduced(&name.replace(' ', "-")).replace('.', "-");
-    let name = name.trim_matches(['_', '-']);
-    let would_open = kind != Kind::Public && DEFAULT_CHANNEL_NAMES.contains(&name);
-    if name.is_empty() {
-        "channel".to_owned()
-    } else if name.len() == 1 || safe_name(name) != name || would_open {
-        format!("channel-{name}")
-    } else {
-        name.to_owned()
-    }
-}
-
-/// Keeps the lower-case letters without their accents, the digits, and `._-`.
-fn reduced(name: &str) -> String {
-    let lower = name.to_lowercase();
-    let allowed = lower.nfd().filter(|c| c.is_ascii_alphanumeric() || "._-".contains(*c));
-    allowed.take(NAME_LETTERS).collect()
-}
-
-/// Case does not count, because some file systems ignore it.
-fn make_unique(name: &mut String, key: &str, taken: &mut HashSet<String>) {
-    while !taken.insert(name.to_lowercase()) {
-        name.extend(["-", &key.to_lowercase()]);
-    }
-}
-
 fn write_list(out: &mut dyn Output, name: &str, records: impl Iterator<Item = Value>) -> io::Result<()> {
     out.begin(name)?;
     out.write_all(b"[")?;
@@ -230,6 +239,7 @@ mod tests {
     use super::*;
     use crate::model::Message;
     use crate::slack::messages::record;
+    use crate::slack::names::NAME_LETTERS;
 
     fn chat_with(channels: &[(&str, Kind)]) -> Contents {
         let conversation = |(number, (name, kind)): (usize, &(&str, Kind))| Conversation {
@@ -277,5 +287,33 @@ mod tests {
         let record = record(&message, &Directory::new(&contents));
         assert_eq!(record["text"], "<#CK0|operacoes> e #sigilo");
         assert_eq!(record["papo"]["text"], message.text);
+    }
+
+    #[test]
+    fn a_mention_leads_to_a_renamed_channel_and_never_to_one_with_a_shorter_name() {
+        let mut contents = chat_with(&[("obras", Kind::Public), ("Obras Sul", Kind::Public)]);
+        contents.conversations[0].first_name = Some("geral".to_owned());
+        for (text, expected) in
+            [("#geral", "<#CK0|obras>"), ("#obras já", "<#CK0|obras> já"), ("#obras sul", "#obras sul")]
+        {
+            let message = Message { text: text.to_owned(), ..Message::default() };
+            assert_eq!(record(&message, &Directory::new(&contents))["text"], expected);
+        }
+    }
+
+    #[test]
+    fn a_guest_without_a_channel_is_kept_but_cannot_log_in() {
+        let mut contents = chat_with(&[("obras", Kind::Private)]);
+        let guest = |name: &str| Person {
+            key: "K".to_owned(),
+            name: Some(name.to_owned()),
+            is_guest: true,
+            ..Person::default()
+        };
+        contents.people = [(1, guest("Łukasz")), (2, guest("lukasz"))].into();
+        contents.conversations[0].members = vec![2];
+        let facts = |user: Value| json!([user["name"], user["is_restricted"], user["deleted"]]);
+        let users: Value = Directory::new(&contents).users().map(facts).collect();
+        assert_eq!(users, json!([["lukasz-k", false, true], ["lukasz", true, false]]));
     }
 }

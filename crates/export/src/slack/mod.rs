@@ -8,6 +8,7 @@
 
 mod lists;
 mod messages;
+mod names;
 
 use std::io;
 
@@ -16,6 +17,7 @@ use papo_service::stage::Stage;
 use serde_json::{Value, json};
 
 use self::lists::Directory;
+pub(crate) use self::lists::guests_without_channel;
 use self::messages::{record, ts};
 use crate::model::{Absence, Contents, Conversation, File, Message, Output, Writer};
 use crate::paths::safe_name;
@@ -58,6 +60,9 @@ impl<'a> Archive<'a> {
         let position = self.begun - 1;
         if message.is_pinned {
             record["pinned_to"] = json!([self.directory.places[position].id]);
+            if let Some(person) = message.pinned_by {
+                record["pinned_info"] = json!({ "pinned_by": self.directory.user_id(person) });
+            }
         }
         let mut day = timestamp::format(message.time);
         day.truncate("2026-01-31".len());

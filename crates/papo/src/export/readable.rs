@@ -18,8 +18,8 @@ pub(super) struct Readable {
     /// Show everybody's e-mail address on web pages. Members cannot see those in the chat
     #[arg(long, requires = "format", conflicts_with = "user", hide_env = true)]
     addresses: bool,
-    /// Only what this account wrote. With --private, also what others wrote in its direct conversations and present groups.
-    /// It lacks what others wrote in channels, the account's reactions to that, and everybody else's e-mail address
+    /// Only what this account and its duplicates wrote. With --private, also what others wrote in their direct conversations and present
+    /// groups. It lacks what others wrote in channels, the account's reactions to that, and everybody else's e-mail address
     #[arg(long, alias = "person", value_name = "NAME", requires = "format", hide_env = true)]
     user: Option<String>,
     /// Only this channel, by its present or an earlier name

@@ -212,6 +212,12 @@ fn an_export_goes_by_ids_and_keeps_or_names_what_the_chat_restricts() {
     assert!(chat.settle("publish", &posted).is_ok());
     chefe("revoke_token", json!({"id": hook["id"]}));
     invite(&["marta"])("publish", json!({"channel": "geral", "message": "da pessoa"}));
+    let page = chefe("messages", json!({"channel": "geral"}));
+    let forward =
+        format!("↪ https://chat.example/#/m/{}", page["messages"][0]["link"].as_str().expect("a link"));
+    let forward = chefe("publish", json!({"channel": "geral", "message": forward}))["index"].take();
+    ana("pin", json!({"target": forward}));
+    invite(&["chefe2"])("publish", json!({"channel": "geral", "message": "da outra conta"}));
     chefe("guest", json!({"user": "gil", "until": "2099-01-01T00:00:00Z"}));
     chefe("remove", json!({"user": "rui", "channel": "geral"}));
     chefe("announcements", json!({"channel": "geral"}));
@@ -226,9 +232,14 @@ fn an_export_goes_by_ids_and_keeps_or_names_what_the_chat_restricts() {
     };
     let (files, said) = export(&["--format=slack"]);
     assert!(has(&files, "ana@example.org") && !has(&files, "ladrao"));
-    for words in
-        ["suspended theirs: rui", "gil at 2099", "rui in #geral", "post: #geral", "#geral after 90 days"]
-    {
+    for words in [
+        "suspended theirs: rui",
+        "gil at 2099",
+        "no exported channel: gil",
+        "rui in #geral",
+        "post: #geral",
+        "#geral after 90 days",
+    ] {
         assert!(said.contains(words), "{said}");
     }
     let lists = files.iter().filter(|(path, _)| path.ends_with(".json"));
@@ -239,6 +250,18 @@ fn an_export_goes_by_ids_and_keeps_or_names_what_the_chat_restricts() {
     assert!(author("do gancho")["is_bot"] == true && author("da pessoa")["is_bot"] == false);
     let mention = format!("<@{}>, veja", find("name", &json!("ana"))["id"].as_str().expect("an id"));
     assert_eq!(author(&mention)["name"], "chefe");
+    assert!(records.iter().any(|record| record["attachments"][0]["text"] == mention));
+
+    log_in(&chat, "chefe")("twin", json!({"user": "chefe", "other": "chefe2", "same": true}));
+    let (pages, said) = export(&["--format=html", "--user=chefe"]);
+    assert!(
+        has(&pages, "da outra conta") && !has(&pages, "da pessoa") && said.contains("other accounts: chefe2"),
+        "{said}"
+    );
+    let mention = r#"title="@ana">@Marta Lima</bdi>, veja"#;
+    let mentions = pages.values().map(|page| String::from_utf8_lossy(page).matches(mention).count());
+    assert_eq!(mentions.sum::<usize>(), 2, "the forward shows it again");
+    assert!(has(&pages, "Pinned by Marta Lima") || has(&pages, "Fixada por Marta Lima"));
 
     for (flags, has_address) in
         [(&[][..], false), (&["--channel=geral"], false), (&["--addresses"], true), (&["--user=ana"], true)]

@@ -12,9 +12,9 @@ use papo_protocol::operation::NoteExport;
 use papo_protocol::query::{Takeout, TakeoutPage, TakeoutPart};
 use papo_protocol::{Refusal, Timeline};
 
-use crate::ChatState;
 use crate::messages::authored::Author;
 use crate::query::{Asker, Plan, QueryRule};
+use crate::{ChatState, matching};
 
 /// What must be logged before it is answered. A refusal is no act.
 pub fn export_note(query: &Takeout, chat: &ChatState) -> Option<NoteExport> {
@@ -56,7 +56,8 @@ impl QueryRule for Takeout {
 
 /// The limits of an export, with ids.
 struct Scope {
-    person: Option<Author>,
+    /// The account that was named, and then the same person's duplicates.
+    person: Option<Vec<Author>>,
     /// The groups of that person.
     groups: BTreeSet<Index>,
     channel: Option<Index>,
@@ -82,9 +83,14 @@ impl Scope {
             time.as_deref().and_then(timestamp::parse).unwrap_or(open).as_micros()
         };
         let person = export.person.as_ref().map(find_person).transpose()?;
-        let joined = person.into_iter().flat_map(|person| chat.channels.channels_of(person));
+        let accounts: Vec<_> = person
+            .into_iter()
+            .flat_map(|user| [user].into_iter().chain(matching::twins(chat, user)))
+            .collect();
+        let joined = accounts.iter().flat_map(|user| chat.channels.channels_of(*user));
         let scope = Self {
-            person: person.map(|person| crate::messages::author(chat, person)),
+            person: person
+                .map(|_| accounts.iter().map(|user| crate::messages::author(chat, *user)).collect()),
             groups: joined.filter(|channel| chat.channels.is_group(*channel)).collect(),
             channel: export.channel.as_ref().map(find_channel).transpose()?,
             micros: micros(&export.since, WallTime::UNIX_EPOCH)..=micros(&export.until, WallTime::NEVER),
@@ -94,6 +100,15 @@ impl Scope {
             return Err(Refusal::NoSuchChannel);
         }
         Ok(scope)
+    }
+
+    /// Whether one of the person's accounts fits. Without a person, everything does.
+    fn has_account(&self, fits: impl Fn(Author) -> bool) -> bool {
+        self.person.as_ref().is_none_or(|accounts| accounts.iter().copied().any(fits))
+    }
+
+    fn is_duplicate(&self, user: Index) -> bool {
+        self.person.iter().flatten().skip(1).any(|account| account.user == user)
     }
 
     fn has_channel(&self, chat: &ChatState, channel: Index) -> bool {
@@ -107,14 +122,12 @@ impl Scope {
         let fits = match timeline {
             Timeline::Channel(channel) => {
                 self.channel.is_none_or(|only| only == channel)
-                    && self
-                        .person
-                        .is_none_or(|person| person.wrote(message) || self.groups.contains(&channel))
+                    && self.has_account(|account| account.wrote(message) || self.groups.contains(&channel))
             }
             Timeline::Pair(one, other) => {
                 self.private
                     && self.channel.is_none()
-                    && self.person.is_none_or(|person| [one, other].contains(&person.user))
+                    && self.has_account(|account| [one, other].contains(&account.user))
             }
             Timeline::Inbox(_) => false,
         };

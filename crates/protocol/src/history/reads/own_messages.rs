@@ -3,7 +3,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::FileInfo;
 use crate::log::Index;
-use crate::query::{Audience, QueryFacts, QueryHandler};
+use crate::query::{Audience, CallSummary, QueryFacts, QueryHandler};
 
 /// Reads all messages that the asker has written, also in channels that they have left.
 ///
@@ -35,6 +35,9 @@ pub struct OwnMessage {
     /// The first name of its channel.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub channel: Option<String>,
+    /// The present name of that channel, if it was renamed and the asker may still open it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub title: Option<String>,
     /// The recipient of a private message.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub with: Option<String>,
@@ -45,6 +48,15 @@ pub struct OwnMessage {
     pub message: String,
     /// Its files.
     pub files: Vec<FileInfo>,
+    /// When it was last edited.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub edited: Option<String>,
+    /// The users whom it mentions.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub mentions: Vec<String>,
+    /// The call that it has started.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub call_state: Option<CallSummary>,
 }
 
 impl QueryHandler for OwnMessages {

@@ -20,7 +20,7 @@ pub(super) fn people(asker: &Asker<'_>, scope: &Scope, after: Index) -> TakeoutP
     for (index, id) in chat.apps.lasting_ids_after(NameKind::User, after).take(PAGE_ITEMS) {
         let mut person = person_seen_by(asker, index);
         let address_suspended = chat.accounts.has_suspended_address(index) && person.email.is_some();
-        if address_suspended || scope.person.is_some_and(|only| only.user != index) {
+        if address_suspended || !scope.has_account(|account| account.user == index) {
             person.email = None;
         }
         let picture = person.avatar.and_then(|file| chat.files.file_info(file));
@@ -31,6 +31,7 @@ pub(super) fn people(asker: &Asker<'_>, scope: &Scope, after: Index) -> TakeoutP
             person,
             address_suspended,
             was_hook: chat.accounts.was_hook(index),
+            duplicate: scope.is_duplicate(index),
             picture,
         });
         page.next = Some(index);
@@ -73,11 +74,15 @@ pub(super) fn channels(chat: &ChatState, scope: &Scope, after: Index) -> Plan {
 }
 
 fn describe(chat: &ChatState, scope: &Scope, index: Index, id: String) -> TakeoutChannel {
-    let is_readable = scope.person.is_none_or(|person| chat.channels.may_read(Some(person.user), index));
+    let is_readable = scope.has_account(|account| chat.channels.may_read(Some(account.user), index));
     TakeoutChannel {
         index,
         id,
         name: chat.channels.present_name(index),
+        first_name: chat
+            .channels
+            .title(index)
+            .map(|_| chat.channels.channel_names().display(index).to_owned()),
         subject: chat.channels.subject(index).filter(|_| is_readable).map(str::to_owned),
         created: None,
         owner: channels::owner_of(chat, index),

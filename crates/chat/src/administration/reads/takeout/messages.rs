@@ -1,9 +1,9 @@
 //! The messages of an export. They are found in the log, so that several stretches of it can be read at once.
 
-use papo_protocol::Timeline;
 use papo_protocol::clock::{WallTime, timestamp};
-use papo_protocol::log::Index;
-use papo_protocol::query::{PAGE_BYTES, PAGE_ITEMS, TakeoutMessage, TakeoutPage};
+use papo_protocol::log::{Index, Name};
+use papo_protocol::query::{PAGE_BYTES, PAGE_ITEMS, PresentMessage, TakeoutMessage, TakeoutPage};
+use papo_protocol::{Operation, Record, Timeline};
 
 use super::Scope;
 use super::lists::INDEX_BYTES;
@@ -31,14 +31,14 @@ pub(super) fn plan(scope: Scope, after: Index, upto: Index) -> Plan {
         let reached = found.get(PAGE_ITEMS - 1).map_or(last.max(after), |found| found.stored.entry.index);
         (scope, found, reached)
     };
-    Plan::read(read, move |(scope, found, reached), chat, _| {
+    Plan::read(read, move |(scope, found, reached), chat, find_mentions| {
         let mut page = TakeoutPage { next: (reached < upto).then_some(reached), ..TakeoutPage::default() };
         let mut bytes = 0;
-        for message in found.iter().filter_map(|found| describe(chat, &scope, found)) {
+        for message in found.iter().filter_map(|found| describe(chat, &scope, found, find_mentions)) {
             let reactions =
                 message.reactions.iter().map(|(emoji, users)| emoji.len() + INDEX_BYTES * users.len());
-            let mentions = INDEX_BYTES * message.mentioned.as_ref().map_or(0, Vec::len);
-            bytes += show::size(&message.present) + reactions.sum::<usize>() + mentions;
+            let people = message.mentioned.iter().flatten().chain(&message.pinned_by).chain(&message.missed);
+            bytes += show::size(&message.present) + reactions.sum::<usize>() + INDEX_BYTES * people.count();
             if bytes > PAGE_BYTES && !page.messages.is_empty() {
                 page.next = Some(message.present.index - 1);
                 break;
@@ -68,6 +68,7 @@ fn describe(
     chat: &ChatState,
     scope: &Scope,
     Found { timeline, stored, root_time }: &Found,
+    find_mentions: &dyn Fn(&mut Record),
 ) -> Option<TakeoutMessage> {
     let conversation = match *timeline {
         Timeline::Channel(channel) => scope.has_channel(chat, channel).then_some((channel, 0))?,
@@ -82,16 +83,44 @@ fn describe(
             None => reactions.push((emoji.clone(), vec![row.value])),
         }
     }
-    let present = show::message(chat, stored, &|_| {})?;
-    let named = stored.mentions().into_iter().flat_map(|mentions| &mentions.0).map(|name| name.id(0));
-    let mentioned: Vec<_> = named.chain(stored.newcomers.iter().map(|(user, _)| *user)).collect();
-    let is_decided = chat.cluster.context_of(&stored.entry).is_tracked || !mentioned.is_empty();
+    // The text already says what the layout and the controls show.
+    let present = PresentMessage {
+        controls: Vec::new(),
+        caption: None,
+        layout: None,
+        repliers: None,
+        ..show::detailed(chat, stored, find_mentions)?
+    };
+    let pin = stored.pin.as_ref().filter(|_| present.pinned_by.is_some());
     Some(TakeoutMessage {
-        mentioned: is_decided.then_some(mentioned),
+        mentioned: mentioned(chat, stored, &present),
+        pinned_by: pin.map(|pin| pin.author.id(pin.index)),
+        missed: missed(chat, stored),
         present,
         conversation,
         author: stored.entry.author.id(stored.entry.index),
         reactions,
         root_timestamp: root_time.map(timestamp::format),
     })
+}
+
+fn mentioned(chat: &ChatState, stored: &Stored, present: &PresentMessage) -> Option<Vec<Index>> {
+    let logged = stored.mentions().into_iter().flat_map(|mentions| &mentions.0).map(|name| name.id(0));
+    let mentioned: Vec<_> = logged.chain(stored.newcomers.iter().map(|(user, _)| *user)).collect();
+    if chat.cluster.context_of(&stored.entry).is_tracked || !mentioned.is_empty() {
+        return Some(mentioned);
+    }
+    let account = |name: &String| Name { display: name.clone(), key: name.to_lowercase() };
+    let found = present.mentions.iter().map(|name| chat.accounts.user_names().find(&account(name)));
+    found.collect::<Option<Vec<_>>>().filter(|found| !found.is_empty())
+}
+
+/// Leaves out deleted accounts, as the chat does.
+fn missed(chat: &ChatState, stored: &Stored) -> Vec<Index> {
+    let ends = stored.details.iter().filter_map(|entry| match entry.payload.operation()? {
+        Operation::EndCall(end) => Some(&end.missed),
+        _ => None,
+    });
+    let users = ends.flatten().map(|user| user.id(0));
+    users.filter(|user| chat.accounts.user_names().is_listed(*user)).collect()
 }

@@ -21,7 +21,7 @@ pub(crate) struct Stored {
     pub(crate) reactions: Vec<Row>,
     pub(super) replies: u64,
     pub(super) last_reply: Option<Entry>,
-    pub(super) pin: Option<Entry>,
+    pub(crate) pin: Option<Entry>,
     /// The users whom a `mention` has called since the text was written, each with that entry.
     pub(crate) newcomers: Vec<(Index, Index)>,
     /// The entries of its [`List::Details`].

@@ -23,6 +23,9 @@ pub struct TakeoutPerson {
     /// Whether a person has taken its name from a webhook, whose messages have the same author.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub was_hook: bool,
+    /// Whether it is another account of the person to whom the export is limited. The export then has its messages too.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub duplicate: bool,
     /// Its profile picture.
     pub picture: Option<FileInfo>,
 }
@@ -37,6 +40,9 @@ pub struct TakeoutChannel {
     pub id: String,
     /// Its present name.
     pub name: String,
+    /// The name with which it was made, if it was renamed. Texts still refer to it by that.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub first_name: Option<String>,
     /// Its subject, unless the export is of a person who may not read that.
     pub subject: Option<String>,
     /// When it was made.

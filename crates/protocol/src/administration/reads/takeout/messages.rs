@@ -16,9 +16,15 @@ pub struct TakeoutMessage {
     pub author: Index,
     /// Each emoji with its people, in the order given.
     pub reactions: Vec<(String, Vec<Index>)>,
-    /// The accounts and handles that it mentions. It is absent for a message from before the log held mentions, or from another chat.
+    /// The accounts and handles that it mentions. It is absent if none is known, and the message is imported or older than the log's mentions.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mentioned: Option<Vec<Index>>,
+    /// Who has pinned it, if that is known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub pinned_by: Option<Index>,
+    /// Who has missed the call that it has started.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub missed: Vec<Index>,
     /// When the root of its thread was written.
     pub root_timestamp: Option<String>,
 }
