@@ -203,6 +203,8 @@ pub struct Message {
     pub author: PersonId,
     /// Papo's Markdown without control characters, of any length. Only a message with files may have none.
     pub text: String,
+    /// The people whom the export says it mentions, each once. Any other `@name` in the text is only a word.
+    pub mentioned: Vec<PersonId>,
     /// The colour of its first attachment, as `#rrggbb`.
     pub color: Option<String>,
     /// The root of its thread, if it is a reply. That comes earlier, or is not in this export.

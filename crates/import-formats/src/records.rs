@@ -2,7 +2,7 @@
 
 use std::collections::{HashMap, HashSet};
 
-use papo_markup::{Crowd, write};
+use papo_markup::{AT_SIGNS, Crowd, MAX_MENTIONS, write};
 use papo_protocol::log::{Name, NameRef};
 use papo_protocol::operation::{Extensions, Pin, React, SendMessage, SendToChannel};
 use papo_protocol::wire::limits::{EMOJI_BYTES, MESSAGE_BYTES};
@@ -10,7 +10,7 @@ use papo_protocol::wire::names;
 use papo_protocol::{MAX_FILES, Operation};
 
 use crate::split::split;
-use crate::{File, Message, Notes, PersonId, Role};
+use crate::{File, Message, Notes, Person, PersonId, Role};
 
 /// The longest name of a file. The names of a message's files must fit into its text together.
 const FILE_NAME_BYTES: usize = 255;
@@ -85,13 +85,23 @@ pub struct Records {
 #[derive(Debug)]
 pub struct Translator<'a> {
     accounts: &'a [Option<Account>],
-    by_key: HashMap<&'a str, &'a Account>,
+    /// The accounts that the chat may take an `@word` for, by the key of that word.
+    by_word: HashMap<String, Vec<&'a Account>>,
 }
 
 impl<'a> Translator<'a> {
-    /// The accounts are in the order of [`Contents::people`](crate::Contents::people).
-    pub fn new(accounts: &'a [Option<Account>]) -> Self {
-        Self { accounts, by_key: accounts.iter().flatten().map(|it| (it.name.key.as_str(), it)).collect() }
+    /// The accounts are in the order of the people. `others` has all further accounts of the chat, and may repeat these.
+    pub fn new(people: &[Person], accounts: &'a [Option<Account>], others: &'a [Account]) -> Self {
+        let shown = people
+            .iter()
+            .zip(accounts)
+            .filter_map(|(person, it)| person.display_name.as_ref().zip(it.as_ref()));
+        let named = accounts.iter().flatten().chain(others).map(|account| (&account.name.display, account));
+        let mut by_word = HashMap::<_, Vec<_>>::new();
+        for (name, account) in named.chain(shown) {
+            by_word.entry(names::key(name.split(' ').next().unwrap_or_default())).or_default().push(account);
+        }
+        Self { accounts, by_word }
     }
 
     /// Takes the text, the files and the reactions out of a message. `None` if its author's account was deleted.
@@ -106,14 +116,22 @@ impl<'a> Translator<'a> {
             (author, bot) = (one, false);
         }
         let (channel, dst) = to.keys(author)?;
+        let called = message.mentioned.iter().filter_map(|person| self.accounts[*person].as_ref());
+        let called: Vec<_> =
+            called.filter(|account| to.is_read_by(account)).map(|account| &account.name).collect();
+        if called.is_empty() {
+            text = self.silenced(text, to);
+        }
         let parts = parts(text, &std::mem::take(&mut message.files));
         if parts.len() > 1 {
             notes.changed.add("messages that were split for their length or their many files", &to.label());
         }
         let color = message.color.as_deref().and_then(|color| color.parse().ok());
+        let is_whole = parts.len() == 1;
         let parts = parts.into_iter().map(|(text, files)| {
             let also_to_channel = message.also_to_channel;
-            let extensions = Extensions { color, bot, also_to_channel, ..self.mentions(&text, to) };
+            let extensions =
+                Extensions { color, bot, also_to_channel, ..mentions(&text, &called, is_whole, to) };
             let operation = match (channel.clone(), dst.clone().unwrap_or(NameRef::NONE), text.into()) {
                 (Some(channel), _, message) => SendToChannel { channel, message, extensions }.into(),
                 (None, dst, message) => SendMessage { dst, message, extensions }.into(),
@@ -128,20 +146,20 @@ impl<'a> Translator<'a> {
         })
     }
 
-    /// Servidores take a restored message's mentions as they come.
-    fn mentions(&self, text: &str, to: &Destination) -> Extensions {
-        let mut extensions = Extensions::default();
-        let find = |word: &str| match self.by_key.get(names::key(word).as_str()) {
-            Some(account) => to.is_read_by(account).then_some(Some(&account.name)),
-            None => Crowd::of(word).map(|_| None),
+    /// The chat goes by the names in an imported text that has no mentions. So no `@word` of it may look like one.
+    fn silenced(&self, text: String, to: &Destination) -> String {
+        let is_name = |word: &str| {
+            let mut fitting = self.by_word.get(&names::key(word)).into_iter().flatten();
+            Crowd::of(word).is_none() && fitting.any(|account| to.is_read_by(account))
         };
-        for meant in papo_markup::mentions(text, find) {
-            match meant {
-                Some(name) => extensions.mentions.0.push(name.clone().into()),
-                None => extensions.mentions_all.0 = matches!(to, Destination::Channel { .. }),
-            }
+        let (words, _) = papo_markup::all_mentions(&text, |word| is_name(word).then(|| word.to_owned()));
+        if words.is_empty() {
+            return text;
         }
-        extensions
+        let is_kept =
+            |(at, sign): &(usize, &str)| !words.iter().any(|word| text[at + sign.len()..].starts_with(word));
+        let kept: Vec<_> = text.match_indices(AT_SIGNS).filter(is_kept).map(|(at, _)| at).collect();
+        papo_markup::silence(&text, &kept, usize::MAX)
     }
 
     fn reactions(
@@ -167,6 +185,24 @@ impl<'a> Translator<'a> {
         }
         kept
     }
+}
+
+/// Servidores take a restored message's mentions as they come. Each part of a split message gets those that it names.
+fn mentions(text: &str, called: &[&Name], is_whole: bool, to: &Destination) -> Extensions {
+    let find = |word: &str| {
+        let key = names::key(word);
+        called
+            .iter()
+            .find(|name| name.key == key)
+            .map(|name| Some(*name))
+            .or_else(|| Crowd::of(word).map(|_| None))
+    };
+    let found = papo_markup::mentions(text, find);
+    let named = called.iter().filter(|name| is_whole || found.contains(&Some(name)));
+    let mut extensions = Extensions::default();
+    extensions.mentions.0 = named.take(MAX_MENTIONS).map(|name| (*name).clone().into()).collect();
+    extensions.mentions_all.0 = found.contains(&None) && matches!(to, Destination::Channel { .. });
+    extensions
 }
 
 /// The parts do not depend on which files can be had, so that a later run finds the same ones.

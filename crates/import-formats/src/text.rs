@@ -1,9 +1,11 @@
 //! Short texts, and the slots that stand for names until the importer has chosen them.
 
+use std::collections::HashSet;
+
 use papo_slack::history::printable;
 use serde_json::Value;
 
-use crate::{Contents, Naming, secrets};
+use crate::{Contents, Naming, PersonId, secrets};
 
 /// Stands on both sides of a slot. Unicode reserves it for use inside programs, and [`clean`] takes it out of texts.
 const SLOT: char = '\u{fdd0}';
@@ -24,24 +26,44 @@ pub(crate) fn fill(text: String, naming: &Naming) -> String {
         filled += before;
         let Some((kind, position)) = parts.next().and_then(|it| it.split_at_checked(1)) else { continue };
         // A mention in Slack may touch a word, but ours would become a part of it.
-        if filled.strip_suffix('@').is_some_and(|it| it.ends_with(char::is_alphanumeric)) {
+        let is_next = before == "/@" && filled.len() > before.len();
+        if !is_next && filled.strip_suffix('@').is_some_and(ends_in_word) {
             filled.insert(filled.len() - 1, ' ');
         }
-        let names = if kind == "p" { &naming.people } else { &naming.conversations };
+        let (names, joiners) =
+            if kind == "p" { (&naming.people, "-_./@") } else { (&naming.conversations, "-_.") };
         filled += position.parse().ok().and_then(|at: usize| names.get(at)).map_or("", String::as_str);
-        filled.extend(parts.peek().filter(|it| it.starts_with(char::is_alphanumeric)).map(|_| ' '));
+        let after = parts.peek().map(|it| it.strip_prefix(|c| joiners.contains(c)).unwrap_or(it));
+        filled.extend(after.filter(|it| it.starts_with(char::is_alphanumeric)).map(|_| ' '));
     }
     filled
 }
 
+/// An underscore that follows no letter begins an emphasis.
+fn ends_in_word(text: &str) -> bool {
+    text.ends_with(['/', '\\', '@']) || text.trim_end_matches('_').ends_with(char::is_alphanumeric)
+}
+
+/// The kind and the position of each slot.
+fn slots(text: &str) -> impl Iterator<Item = (&str, usize)> {
+    let slots = text.split(SLOT).skip(1).step_by(2).filter_map(|slot| slot.split_at_checked(1));
+    slots.filter_map(|(kind, position)| Some((kind, position.parse().ok()?)))
+}
+
+/// The people in a text's slots, each once.
+pub(crate) fn mentioned(text: &str) -> Vec<PersonId> {
+    let mut seen = HashSet::new();
+    slots(text)
+        .filter(|(kind, person)| *kind == "p" && seen.insert(*person))
+        .map(|(_, person)| person)
+        .collect()
+}
+
 /// Whether all whom a text mentions have the same names here as in the export.
 pub(crate) fn keeps_names(text: &str, contents: &Contents, naming: &Naming) -> bool {
-    let slots = text.split(SLOT).skip(1).step_by(2).filter_map(|slot| slot.split_at_checked(1));
-    slots.filter_map(|(kind, position)| Some((kind, position.parse::<usize>().ok()?))).all(|(kind, at)| {
-        match kind {
-            "p" => naming.people.get(at) == contents.people.get(at).map(|person| &person.name),
-            _ => naming.conversations.get(at) == contents.conversations.get(at).map(|channel| &channel.name),
-        }
+    slots(text).all(|(kind, at)| match kind {
+        "p" => naming.people.get(at) == contents.people.get(at).map(|person| &person.name),
+        _ => naming.conversations.get(at) == contents.conversations.get(at).map(|channel| &channel.name),
     })
 }
 

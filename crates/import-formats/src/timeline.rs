@@ -186,6 +186,7 @@ pub(crate) fn each(
             id: id(micros, draft.author, if draft.root.is_some() { "reply" } else { "post" }, occurrence),
             conversation: conversation as usize,
             author: draft.author,
+            mentioned: text::mentioned(&draft.text),
             text: typed.unwrap_or_else(|| text::fill(draft.text, naming)),
             is_deleted: draft.is_deleted,
             color: draft.color,

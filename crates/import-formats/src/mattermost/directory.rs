@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
+use papo_protocol::accounts::address;
 use serde_json::Value;
 
 use super::{Reader, channel_key, name};
@@ -35,7 +36,7 @@ impl Reader<'_, '_> {
             is_set(&user["profile_image"]).then(|| self.file(&user["profile_image"])).transpose()?;
         let id = self.to.person(username);
         let person = &mut self.to.contents.people[id];
-        let email = first_label([&user["email"]]);
+        let email = first_label([&user["email"]]).map(|email| address::repair(&email));
         // Older exports list bots as users, with the address that Mattermost makes up for them.
         let has_bots_address = email == Some(format!("{username}@localhost")) && !is_set(&user["last_name"]);
         person.role = if is_bot || person.role == Role::Bot {

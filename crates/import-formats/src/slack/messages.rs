@@ -78,7 +78,7 @@ impl Reader<'_, '_> {
             is_pinned: self.is_pinned(here, &message, "ts"),
             ..Draft::default()
         };
-        papo::complete(&mut draft, &message);
+        papo::complete(&mut draft, &mut message);
         self.show(here, &mut draft, &mut message, place);
         self.reactions(&mut draft, &message, place);
         self.reactions(&mut draft, &message["comment"], place);

@@ -15,13 +15,20 @@ pub const EMOJI_LIST: &str = "papo_emoji.json";
 pub const NO_EMAIL_DOMAIN: &str = "@papo.invalid";
 
 /// Reads what a message has besides Slack's keys. Its `text` must still be there.
-pub(super) fn complete(draft: &mut Draft, message: &Value) {
+pub(super) fn complete(draft: &mut Draft, message: &mut Value) {
     let own = &message["papo"];
     if own.is_object() {
         draft.typed = Some(string(own.get("text").unwrap_or(&message["text"])).into_owned());
         draft.color = first_label([&own["color"]]);
         draft.is_deleted = is_set(&own["deleted"]);
+        // They only repeat the pages and the messages to which the text links.
+        message["attachments"] = Value::Null;
     }
+}
+
+/// A flag of a person. Papo's own value wins, because other importers may need another one.
+pub(super) fn flag(user: &Value, key: &str) -> bool {
+    is_set(user["papo"].get(key).unwrap_or(&user[key]))
 }
 
 impl Reader<'_, '_> {

@@ -2,9 +2,10 @@
 
 use std::collections::{BTreeMap, HashSet};
 
+use papo_protocol::accounts::address;
 use serde_json::Value;
 
-use super::{Lists, Reader};
+use super::{Lists, Reader, papo};
 use crate::builder::NAMELESS;
 use crate::container::split;
 use crate::json::{self, is_set, string};
@@ -88,10 +89,11 @@ impl Reader<'_, '_> {
             name,
             display_name,
             email: first_label([&profile["email"], &user["email"]])
+                .map(|email| address::repair(&email))
                 .filter(|email| !email.ends_with(NO_EMAIL_DOMAIN)),
             role,
             is_listed: true,
-            is_deactivated: is_set(&user["deleted"]),
+            is_deactivated: papo::flag(user, "deleted"),
             is_teamless: false,
             picture: self.packed_picture(&user["papo"])?.or(self.picture(&id, profile)?),
             key: id,
@@ -163,5 +165,5 @@ fn is_stranger(user: &Value) -> bool {
 }
 
 fn is_guest(user: &Value) -> bool {
-    is_set(&user["is_restricted"]) || is_set(&user["is_ultra_restricted"])
+    papo::flag(user, "is_restricted") || is_set(&user["is_ultra_restricted"])
 }

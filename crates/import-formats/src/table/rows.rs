@@ -1,5 +1,6 @@
 //! Finds the encoding and the separator of a table, and splits it into cells.
 
+use papo_protocol::accounts::address;
 use papo_slack::guess_encoding;
 
 use super::TableError;
@@ -73,5 +74,5 @@ fn split(text: &str, separator: u8) -> impl Iterator<Item = Row> {
 /// Quotes remain after a space, and spreadsheets need an apostrophe before an `@`.
 fn clean(cell: &str) -> String {
     let cell = cell.trim_matches(|c: char| c.is_whitespace() || "\"\u{feff}\u{200b}".contains(c));
-    ["@", "'@", "mailto:"].iter().find_map(|start| cell.strip_prefix(start)).unwrap_or(cell).to_owned()
+    address::repair(["@", "'@"].iter().find_map(|start| cell.strip_prefix(start)).unwrap_or(cell))
 }

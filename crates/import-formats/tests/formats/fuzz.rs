@@ -13,7 +13,7 @@ const KEYS: &str = "id name username user users text message type subtype thread
                     attachments files file comment reactions replies props members profile teams channels topic pins url";
 const WORDS: &str = "rich_text table user channel emoji link file_comment U1 C1 ana general t";
 
-fn config() -> ProptestConfig {
+pub(super) fn config() -> ProptestConfig {
     let config = papo_fuzz::cases(200);
     let rng_seed = if config.rng_seed == RngSeed::Random { RngSeed::Fixed(1) } else { config.rng_seed };
     ProptestConfig { rng_seed, ..config }

@@ -5,7 +5,9 @@ mod emptiness;
 mod fuzz;
 mod mattermost;
 mod memory;
+mod mentions;
 mod packing;
+mod rich_text;
 mod slack;
 mod texts;
 

@@ -1,6 +1,7 @@
 //! The accounts of the chat.
 
 use papo_import_formats::Person;
+use papo_protocol::accounts::address;
 use papo_protocol::consequences::{ConflictKey, Decision, MergeRule, Origin};
 use papo_protocol::log::{Index, Name, NameKind};
 use papo_protocol::wire::names;
@@ -76,7 +77,9 @@ impl User {
             }
             ConflictKey::FullMembership => self.is_guest = Some(!is_granted),
             ConflictKey::Activation => self.is_deactivated = Some(!is_granted),
-            ConflictKey::Email => self.email = decision.value.as_deref().map(str::to_ascii_lowercase),
+            ConflictKey::Email => {
+                self.email = decision.value.as_deref().map(|it| address::repair(it).to_ascii_lowercase())
+            }
             ConflictKey::Traces => self.erased_traces = decision.value.clone().unwrap_or_default(),
             ConflictKey::Claims => self.claimed_traces = decision.value.clone().unwrap_or_default(),
             ConflictKey::DisplayName => self.has_had_display_name = true,

@@ -4,8 +4,8 @@ use std::ops::ControlFlow;
 use std::sync::mpsc;
 use std::thread;
 
-use papo_import_formats::records::{Destination, Records, Translator};
-use papo_import_formats::{ConversationId, MessageId, Naming, Notes};
+use papo_import_formats::records::{Account, Destination, Records, Translator};
+use papo_import_formats::{ConversationId, MessageId, Naming, Notes, Role};
 use papo_protocol::clock::WallTime;
 use papo_protocol::log::{Index, Name};
 use papo_protocol::operation::DeleteMessage;
@@ -19,7 +19,7 @@ use super::people::People;
 use super::report::Kind;
 use super::writer::waiting;
 use super::{Job, Run};
-use crate::here::Found;
+use crate::here::{Found, User};
 use crate::id::Id;
 use crate::scratch::hash;
 use crate::send::{Follows, Import, Order, Outbox, Waiting};
@@ -80,6 +80,7 @@ impl Job {
     fn prepare(
         &self,
         people: &People,
+        others: &[Account],
         places: &[Option<Place>],
         to: &mpsc::SyncSender<Prepared>,
     ) -> Result<Notes, papo_import_formats::Error> {
@@ -91,8 +92,11 @@ impl Job {
             _ => source.name.clone(),
         });
         let naming = Naming { people: names.map(str::to_owned).collect(), conversations: channels.collect() };
-        let (translator, mut notes, mut own) =
-            (Translator::new(&accounts), Notes::default(), Notes::default());
+        let (translator, mut notes, mut own) = (
+            Translator::new(&self.export.contents.people, &accounts, others),
+            Notes::default(),
+            Notes::default(),
+        );
         self.export.each_message(&naming, &mut notes, &mut |mut message| {
             let conversation = message.conversation;
             let id = |it: &MessageId| self.message_id(&conversations[conversation].key, it);
@@ -127,9 +131,10 @@ impl Run<'_> {
         let (job, mut outbox) = (self.job, Outbox::new(usize::MAX));
         let what = if job.is_check { "checking" } else { "importing" };
         let mut stage = Stage::new(what, "messages").with_total(job.export.contents.messages);
+        let others = &self.accounts_here();
         thread::scope(|scope| {
             let (to, prepared) = mpsc::sync_channel(AHEAD);
-            let reader = scope.spawn(move || job.prepare(people, places, &to));
+            let reader = scope.spawn(move || job.prepare(people, others, places, &to));
             let mut deletions = Vec::new();
             for message in prepared {
                 stage.advance();
@@ -151,6 +156,14 @@ impl Run<'_> {
             }
             self.send_all(&mut outbox, places)
         })
+    }
+
+    fn accounts_here(&self) -> Vec<Account> {
+        let account = |(key, user): (&String, &User)| Account {
+            name: Name { display: user.name.clone(), key: key.clone() },
+            role: if user.is_guest == Some(true) { Role::Guest } else { Role::Member },
+        };
+        self.here.users.iter().filter(|(_, user)| !user.is_handle).map(account).collect()
     }
 
     fn send_all(&mut self, outbox: &mut Outbox<Note>, places: &[Option<Place>]) -> Result<(), Failure> {
