@@ -160,7 +160,9 @@ fn a_task_changes_in_its_place_and_final_blocks_follow_the_text() {
 #[test]
 fn the_details_and_the_output_of_a_task_are_appended() {
     let update = |details: &str, output: Option<&str>| {
-        let task = json!({ "type": "task_update", "id": "1", "title": "Build", "status": "complete", "details": details, "output": output });
+        let task = json!({
+            "type": "task_update", "id": "1", "title": "Build", "status": "complete", "details": details, "output": output,
+        });
         json!({ "chunks": [task] })
     };
     let message =

@@ -1,9 +1,11 @@
 //! Tests of the payloads of webhooks.
 
+mod archives;
 mod block_kit;
 mod bodies;
 mod bots;
 mod calls;
+mod dates;
 mod emoji;
 mod fuzz;
 mod layout;

@@ -5,7 +5,8 @@ import { carryControls } from './bots/controls.js';
 /**
  * A part of a formatted text, as the gateway sends it.
  * @typedef {string | {type: string, children?: TextNode[], text?: string, href?: string, user?: string, start?: number | null,
- *   level?: number, done?: boolean, align?: string[], language?: string, tokens?: [number, number, string][]}} TextNode
+ *   level?: number, done?: boolean, align?: string[], language?: string, tokens?: [number, number, string][], timestamp?: number,
+ *   format?: string}} TextNode
  */
 /**
  * A message, or something else that happened in a conversation, which `service` names.

@@ -26,7 +26,7 @@ export async function locateArchived({ connection, store }, link) {
   const person = ids.users.find((/** @type {{id: string}} */ user) => user.id === id)?.user;
   const place = store.idOf(letter === 'C' ? { channel } : { with: person });
   if (place && !micros) return { id: place };
-  const { messages = [] } = place ? await connection.ask('lookup', { links: [`-${BigInt(micros).toString(16)}`] }) : {};
+  const messages = place ? (await connection.ask('lookup', { links: [`-${BigInt(micros).toString(16)}`] })).messages : [];
   // A bot knows its private conversation with the user by the user's id.
   const isMeant = (/** @type {{with?: string}} */ message) => store.idOf(message) === place || (person === store.user && !!message.with);
   const message = messages.find(isMeant);
