@@ -220,6 +220,20 @@ fn the_bell_follows_keywords_and_the_default_for_channels() {
 }
 
 #[test]
+fn a_keyword_in_a_link_or_in_a_custom_emoji_does_not_ring() {
+    let mut harness = Harness::in_geral(true);
+    harness.enter("/notify");
+    let preferences =
+        ChosenPreferences { keywords: vec!["deploy".to_owned()], ..ChosenPreferences::default() };
+    harness.answer(Answer::Read(QueryReply::Preferences(Box::new(preferences))));
+    for (index, text) in [(20, "www.example.org/deploy"), (21, ":deploy-parrot:"), (22, ":deploy-unknown:")] {
+        harness.say(index, "bia", "geral", text);
+        harness.answer_all("activity", &activity::calls(&[22], None));
+        assert_eq!(harness.lines().concat().contains('\x07'), index == 22, "{text}");
+    }
+}
+
+#[test]
 fn the_bell_is_silent_until_a_pause_ends() {
     let paused = |until: Option<WallTime>| ChosenPreferences {
         paused: true,
