@@ -69,7 +69,8 @@ test('without a connection, nothing is asked', async () => {
   await page.answer('about', { users: ['ana'], private: false });
   page.gateway.socket.onclose({ code: 1006 });
   await page.wait(0);
-  assert.deepEqual([peopleFinder, channelFinder].map((make) => summary(make(page.client).find(''))), ['ana of 1, offline', 'geral of 1, offline']);
+  const found = [peopleFinder, channelFinder].map((make) => summary(make(page.client).find('')));
+  assert.deepEqual(found, ['ana of 1, offline', 'geral of 1, offline']);
   assert.deepEqual([page.open('find_people'), page.open('find_channels')], [[], []]);
 });
 

@@ -3,11 +3,12 @@ import { test } from 'node:test';
 import { isTable, plainText, splitAtAddresses, withDisplayNames } from '../../crates/web-app/page/logic/tree.js';
 
 const CALLED = [{ user: 'bs', display_name: 'Bia Souza' }, { user: 'tb', display_name: 'Tom Baker' }, { user: 'tj', display_name: 'Tom Jones' }, { user: 'eva' }];
-const mention = (user) => ({ type: 'mention', user });
+const mention = (user, text) => ({ type: 'mention', user, text });
 
 test('a display name or its first word is marked as a mention, if it fits one person who was called', () => {
-  assert.deepEqual(withDisplayNames(['@bia, @Bia Souza and (@Tom Jones)'], CALLED), [mention('bs'), ', ', mention('bs'), ' and (', mention('tj'), ')']);
-  assert.deepEqual(withDisplayNames([{ type: 'strong', children: ['@Bia'] }], CALLED), [{ type: 'strong', children: [mention('bs')] }]);
+  assert.deepEqual(withDisplayNames(['@bia, @Bia Souza and (@Tom Jones)'], CALLED),
+    [mention('bs', '@bia'), ', ', mention('bs', '@Bia Souza'), ' and (', mention('tj', '@Tom Jones'), ')']);
+  assert.deepEqual(withDisplayNames([{ type: 'strong', children: ['@Bia'] }], CALLED), [{ type: 'strong', children: [mention('bs', '@Bia')] }]);
   for (const node of ['@Tom', '@Biagio', 'a@Bia', '@Bia.org', '@ @@', { type: 'link', children: ['@Bia'] }, { type: 'code', text: '@Bia' }]) {
     assert.deepEqual(withDisplayNames([node], CALLED), [node]);
   }

@@ -1,7 +1,7 @@
 /** Lists, pickers and suggestions. The same story is told in a chat that a page holds whole, and in a large one over a slow link. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { inspect, inspectInBothSizes } from '../inspect.mjs';
+import { inspectInBothSizes } from '../inspect.mjs';
 import { network } from '../network.mjs';
 import { startAtTerminal, visit } from '../new-chat.mjs';
 import { eventually, go, join, LANGUAGES, request } from '../people.mjs';
@@ -84,6 +84,8 @@ for (const chat of CHATS) {
     context.after(() => [link, net].forEach((relay) => relay.close()));
     const bia = await arrive(context, 'Bia', ENGLISH, link.address);
     await join(bia, 'general');
+    // The screens are the same in both chats, and inspecting them is slow.
+    const look = (name) => size === 'large' && inspectInBothSizes(bia, `finding-${name}`);
 
     await context.test('Enter and Tab wait for the suggestions, and what is typed meanwhile follows them', async () => {
       const type = (text) => bia.keyboard.type(text);
@@ -111,7 +113,7 @@ for (const chat of CHATS) {
       await bia.keyboard.press('Control+k');
       await bia.fill('.picker input', 'r');
       await bia.waitForSelector('.picker .note [name=more]');
-      await inspectInBothSizes(bia, `finding-switcher-${size}`);
+      await look('switcher');
       await readPicker(bia, '.picker', [...rooms, 'general', NAMED.u7732, ...workers]);
       await closeDialog(bia);
     });
@@ -135,10 +137,10 @@ for (const chat of CHATS) {
       });
       await bia.fill('papo-members [name=filter]', 'zu');
       await bia.waitForSelector('.members li:first-child [data-user=u7733] .deactivated-tag');
-      await inspectInBothSizes(bia, `finding-members-${size}`);
+      await look('members');
       await bia.click('[name=add-member]');
       await readPicker(bia, '.person-input', [NAMED.u7734, ...workers.slice(chat.members)]);
-      await inspectInBothSizes(bia, `finding-add-${size}`);
+      await look('add');
       await bia.fill('[name=invite]', 'olga outside');
       await bia.keyboard.press('Enter');
       await gone(bia, '.person-input');
@@ -176,7 +178,7 @@ for (const chat of CHATS) {
         await bia.waitForSelector(`main:has(li${row}) .list-note:has-text("${t.search.listOffline}")`);
       }
       await bia.fill('main [name=filter]', 'gen');
-      await inspect(bia, `finding-offline-${size}`);
+      await look('offline');
     });
   });
 }

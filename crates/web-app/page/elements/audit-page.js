@@ -69,6 +69,7 @@ class Audit extends View {
     this.addEventListener('input', () => this.#offerClearing());
     this.replaceChildren(this.#toggle, this.#filterForm(), this.#list, this.#end);
     this.#show({});
+    this.keepCurrent(() => this.#trail?.renew());
   }
 
   disconnectedCallback() {

@@ -5,8 +5,8 @@ import { View } from './view.js';
 
 /**
  * What a list says about the items that it does not show.
- * @param {Pick<import('../logic/finder/finder.js').Found<unknown>, 'state' | 'failure'>} found @param {number} left how many follow the shown ones
- * @returns {string}
+ * @param {Pick<import('../logic/finder/finder.js').Found<unknown>, 'state' | 'failure'>} found
+ * @param {number} left how many follow the shown ones @returns {string}
  */
 export function noteOn({ state, failure }, left) {
   if (state === 'pending') return t.loading;

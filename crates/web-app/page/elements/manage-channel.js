@@ -6,7 +6,6 @@ import { leaveConversation } from '../navigation.js';
 import { ask } from '../parts/ask.js';
 import { confirm } from '../parts/dialog.js';
 import { field, section } from '../parts/forms.js';
-import { personInput } from '../parts/inputs.js';
 import { row, rowList } from '../parts/row.js';
 import { t } from '../settings.js';
 import { openAnnouncements } from './announcements.js';
@@ -16,6 +15,7 @@ import { handleSection } from './handles/setting.js';
 import { hooksSection } from './hooks.js';
 import { leaveAfterQuestion } from './leaving.js';
 import { openManagement } from './manage-person.js';
+import { PersonInput } from './person-input.js';
 import { retentionSection } from './retention.js';
 import { replacerOf } from './returned.js';
 import { View } from './view.js';
@@ -157,10 +157,11 @@ export async function rename(client, channel, title = titleOf(channel)) {
 
 /** @param {Client} client @param {Conversation} channel @returns {Promise<void>} */
 async function transfer(client, channel) {
-  const [input, people] = personInput(client, 'owner', (user) => user !== channel.about?.owner && !client.people.get(user)?.guest);
-  input.autofocus = true;
-  const submit = () => {
-    const user = client.people.resolve(input.value);
+  const others = channel.about?.owner === client.user;
+  const owner = new PersonInput(client, 'owner', t.manage.newOwner, { kinds: ['person', 'bot'], others });
+  owner.input.autofocus = true;
+  const submit = async () => {
+    const user = await owner.resolve();
     return client.change('transfer', channel.name, { user }).catch(async (failure) => {
       if (failure.reason !== 'denied') throw failure;
       // The refusal does not say whether it concerns the user or the new owner.
@@ -169,7 +170,7 @@ async function transfer(client, channel) {
       throw client.people.get(user)?.removed ? complaint(t.manage.removedOwner(client.people.inSentence(user))) : failure;
     });
   };
-  ask({ title: t.manage.transfer, text: t.manage.transferText, action: t.manage.transfer }, field(t.manage.newOwner, h('span', null, input, people)), submit);
+  ask({ title: t.manage.transfer, text: t.manage.transferText, action: t.manage.transfer }, owner.element, submit);
 }
 
 /** @param {Client} client @param {Conversation} channel @returns {Promise<void>} */

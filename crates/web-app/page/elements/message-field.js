@@ -285,7 +285,10 @@ export class MessageField {
     return text.trim().toLowerCase() === begunIn(this.#beforeCursor).join('').trim().toLowerCase();
   }
 
-  /** Enter and Tab wait for the suggestions, which could otherwise send half a name. @param {KeyboardEvent} event @returns {boolean} whether it waits */
+  /**
+   * Enter and Tab wait for the suggestions, which could otherwise send half a name.
+   * @param {KeyboardEvent} event @returns {boolean} whether it waits
+   */
   #holdKey(event) {
     const { key, shiftKey, ctrlKey, metaKey, altKey, repeat, isComposing } = event;
     const takes = (key === 'Enter' || key === 'Tab') && !(shiftKey || ctrlKey || metaKey || altKey || repeat || isComposing);
@@ -372,7 +375,8 @@ export class MessageField {
     const { suggestions = [], isPending = false } = (sign === this.#sign && this.#suggester?.(begun)) || {};
     this.#isPending = isPending;
     const before = this.#suggestions;
-    const shown = (/** @type {Suggestion[]} */ list) => JSON.stringify(list.map(({ text, label, hint, isVague }) => [text, label, hint, isVague]));
+    const shown = (/** @type {Suggestion[]} */ list) =>
+      JSON.stringify(list.map(({ text, label, hint, isVague }) => [text, label, hint, isVague]));
     if (before.length && shown(before) === shown(suggestions)) return;
     const chosen = suggestions.findIndex(({ text }) => this.#chosen > 0 && text && text === before[this.#chosen]?.text);
     this.#suggestions = suggestions;

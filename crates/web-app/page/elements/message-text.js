@@ -1,6 +1,6 @@
 import { h } from '../dom.js';
 import { showsAddress } from '../logic/markup/links.js';
-import { withDisplayNames } from '../logic/tree.js';
+import { withMentions } from '../logic/mention-names.js';
 import { t } from '../settings.js';
 import { foldable } from './fold.js';
 import { drawTree } from './formatted.js';
@@ -14,8 +14,7 @@ const ONLY_EMOJI = /^(?:[\p{Extended_Pictographic}\p{Emoji_Modifier}\p{Regional_
  * @param {import('../logic/client.js').Client} client @param {import('./fold.js').Folding} [folding] @returns {HTMLElement}
  */
 export function drawText(words, entry, client, folding) {
-  const called = (entry.mentions ?? []).flatMap((user) => client.people.get(user) ?? []);
-  const element = h('div', { class: 'text' }, drawTree(withDisplayNames(words, called), client));
+  const element = h('div', { class: 'text' }, drawTree(withMentions(words, entry, client), client));
   element.classList.toggle('large', ONLY_EMOJI.test(element.textContent + '🙂'.repeat(element.querySelectorAll('.custom-emoji').length)));
   if (entry.from !== client.user) markKeywords(element, client.preferences.keywords);
   return foldable(element, entry, folding);

@@ -32,7 +32,8 @@ export function suggestPeople({ client, conversation, thread }) {
     const names = [...new Set([...listed, ...words.keys(), ...handles.all.map(({ handle }) => handle), ...others])];
     const [firstWord] = begun.split(' ');
     const suggestions = complete(names, begun.trim(), namesOf).slice(0, MOST_PEOPLE).map((user) => {
-      if (words.has(user) && !here.includes(user)) return { text: `@${user} `, label: `@${user}`, image: icon('people'), hint: words.get(user) };
+      const hint = here.includes(user) ? undefined : words.get(user);
+      if (hint) return { text: `@${user} `, label: `@${user}`, image: icon('people'), hint };
       const handle = handles.find(user);
       if (handle) return handleSuggestion(handle);
       // Enter must send "@ana ok", although there is an Ana Maria Okada.
@@ -73,7 +74,10 @@ export function suggestChannels({ client }) {
   });
 }
 
-/** Stops searching once some whole words fit no name, since the sentence after a mention is none. @param {Suggester} suggest @returns {Suggester} */
+/**
+ * Stops searching once some whole words fit no name, since the sentence after a mention is none.
+ * @param {Suggester} suggest @returns {Suggester}
+ */
 function untilNothingFits(suggest) {
   /** @type {string | undefined} */
   let unfitting;

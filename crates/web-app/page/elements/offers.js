@@ -53,15 +53,19 @@ function channelItem(client, listing) {
   const own = client.store.find(key);
   if (own?.joined) return { ...conversationItem(client, own), hint: own.isArchived ? t.browse.archived : t.browse.joined };
   const hint = archived ? t.browse.archived : members ? t.about.members(members) : '';
-  return { key, kind: archived ? 'archive' : listing.private ? 'lock' : 'hash', name: nameOf(listing), alias: channel, hint, choose: () => go(key) };
+  const kind = archived ? 'archive' : listing.private ? 'lock' : 'hash';
+  return { key, kind, name: nameOf(listing), alias: channel, hint, choose: () => go(key) };
 }
 
 /** Whether a finder of channels counts an item. @param {Item} item */
-const isChannel = ({ kind = '' }) => ['hash', 'lock', 'archive'].includes(kind);
+const isChannel = ({ kind }) => kind === 'hash' || kind === 'lock' || kind === 'archive';
 /** The same for one of active people. @param {Item} item */
 const isPerson = ({ key, alias, removed }) => !!alias && key === `@${alias}` && !removed;
 
-/** Counts the matches that a finder has not listed, and that no other part of the list shows. @param {Found} found @param {Item[]} own @param {string} query */
+/**
+ * Counts the matches that a finder has not listed, and that no other part of the list shows.
+ * @param {Found} found @param {Item[]} own @param {string} query
+ */
 function countUnlisted({ items, total }, own, query) {
   // Results with typos are only a hint, of which a picker shows a few.
   if (total === items.length || !search(items.slice(0, 1), query, namesOf).length) return 0;
@@ -70,7 +74,7 @@ function countUnlisted({ items, total }, own, query) {
 }
 
 export class Offers {
-  /** The text and the limit of the latest offer, and what it was made of. @type {{typed: string, limit: number, basis: unknown[]} | undefined} */
+  /** The latest offer, and what it was made of. @type {{typed: string, limit: number, basis: unknown[]} | undefined} */
   #latest;
   #client;
   #parts;

@@ -8,9 +8,9 @@ import { botTag, deactivatedTag, drawSymbol, guestTag } from './symbol.js';
 
 /**
  * An item to choose. `kind` selects its icon. `alias` is another name that finds it. `key` identifies it while the list changes.
- * @typedef {{kind?: import('./symbol.js').SymbolKind | 'plus' | 'search' | 'bolt', name: string, alias?: string, key?: string, hint?: string,
- *   keepsOpen?: boolean, picture?: string, guest?: boolean, removed?: boolean, detail?: string, group?: string, isChosen?: boolean,
- *   choose: () => void}} Item
+ * @typedef {{kind?: import('./symbol.js').SymbolKind | 'plus' | 'search' | 'bolt', name: string, alias?: string, key?: string,
+ *   hint?: string, keepsOpen?: boolean, picture?: string, guest?: boolean, removed?: boolean, detail?: string, group?: string,
+ *   isChosen?: boolean, choose: () => void}} Item
  */
 /**
  * The items that a text may mean, among which are the best ones up to a limit. `unlisted` counts the further ones that match it.
@@ -96,7 +96,8 @@ export class OptionList {
       onscroll: () => this.list.scrollHeight - this.list.scrollTop - this.list.clientHeight < NEAR_THE_END && this.#showMore(),
     });
     Object.assign(input, { autocomplete: 'off', spellcheck: false });
-    for (const [name, value] of [['role', 'combobox'], ['aria-controls', this.list.id], ['aria-autocomplete', 'list']]) input.setAttribute(name, value);
+    const attributes = { role: 'combobox', 'aria-controls': this.list.id, 'aria-autocomplete': 'list' };
+    for (const [name, value] of Object.entries(attributes)) input.setAttribute(name, value);
   }
 
   /** Moves the choice for an arrow key. @param {KeyboardEvent} event @returns {boolean} whether it was one */
@@ -164,7 +165,8 @@ export class OptionList {
 
   /** @param {Item} item @param {number} index @returns {HTMLElement} */
   #draw({ kind, name, hint, picture, guest, removed, detail, group, isChosen }, index) {
-    return h('div', { role: 'option', id: `${this.list.id}-${index}`, 'data-kind': kind, 'aria-selected': 'false', 'aria-checked': isChosen },
+    const id = `${this.list.id}-${index}`;
+    return h('div', { role: 'option', id, 'data-kind': kind, 'aria-selected': 'false', 'aria-checked': isChosen },
       group && group !== this.items[index - 1]?.group && h('span', { class: 'name option-group', dir: 'auto' }, group),
       kind && drawSymbol(kind, name, picture),
       h('span', { class: 'name', dir: 'auto' }, name, detail && h('small', null, detail)),

@@ -78,7 +78,10 @@ export class PeopleList extends FoundList {
 
 customElements.define('papo-people-list', PeopleList);
 
-/** Lets the chat say which of these people are online. Of a long list it watches the end, where the user is. @param {Client} client @param {Person[]} shown */
+/**
+ * Lets the chat say which of these people are online. Of a long list it watches the end, where the user is.
+ * @param {Client} client @param {Person[]} shown
+ */
 export function watchListed(client, shown) {
   const users = shown.slice(-MOST_WATCHED).map(({ user }) => user);
   if (areSame(users, client.presence.listed)) return;

@@ -68,7 +68,10 @@ export function pick({ title, placeholder, nothing, items = [], offers, search, 
   offers?.follow(input, () => list.update());
   return {
     dialog,
-    /** Draws the items again, or others, and replaces what is said while there are none. @param {Item[]} [present] @param {string} [ifNone] */
+    /**
+     * Draws the items again, or others, and replaces what is said while there are none.
+     * @param {Item[]} [present] @param {string} [ifNone]
+     */
     update(present = items, ifNone = options.nothing) {
       items = present;
       options.nothing = ifNone;

@@ -10,13 +10,19 @@ import { pickConversation, pickPerson } from './pickers.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 
+/** @type {import('../logic/finder/people.js').PeopleScope} */
+const AUTHORS = { kinds: [...ALL_ACCOUNTS, 'hook'] };
+
 /** @param {import('../logic/store.js').Conversation} conversation @returns {string} */
 export function filterFor(conversation) {
   const { isChannel, name, title } = conversation;
   return nameFilter(t.search.keys.in, isChannel ? '#' : '@', (isRoom(conversation) && title) || name);
 }
 
-/** The same for the search field, where a group is named by its members. @param {Client} client @param {import('../logic/store.js').Conversation} conversation */
+/**
+ * The same for the search field, where a group is named by its members.
+ * @param {Client} client @param {import('../logic/store.js').Conversation} conversation
+ */
 export function shownFilterFor({ user, features }, conversation) {
   const { group, about } = conversation;
   // Until an upgrade from cluster version 5 is finished, a servidor may know a group only by its name.
@@ -31,7 +37,7 @@ export function shownFilterFor({ user, features }, conversation) {
 export function filterButtons(client, add) {
   const { keys, filters } = t.search;
   const choosers = {
-    from: () => pickPerson(client, filters.from.title, (user) => add(nameFilter(keys.from, '@', user)), { kinds: [...ALL_ACCOUNTS, 'hook'] }),
+    from: () => pickPerson(client, filters.from.title, (user) => add(nameFilter(keys.from, '@', user)), AUTHORS),
     in: () => pickConversation(client, filters.in.title, (id, title) =>
       add(title ? nameFilter(keys.in, '#', title) : shownFilterFor(client, client.store.get(id)))),
     after: () => pickDate(filters.after.title, (date) => add(`${keys.after}:${date}`)),

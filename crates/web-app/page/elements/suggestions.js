@@ -14,7 +14,10 @@ import { drawEmoji } from './picture.js';
  * @typedef {{text: string, label: string, image: Node | string, kind?: string, guest?: boolean, hint?: string, isVague?: boolean, run?: () => void}} Suggestion
  */
 /** @typedef {{client: import('../logic/client.js').Client, conversation: import('../logic/store.js').Conversation, thread?: number, hasCommands?: boolean}} Place */
-/** Suggests for what follows a sign. Better suggestions may be pending. @typedef {(begun: string) => {suggestions: Suggestion[], isPending?: boolean}} Suggester */
+/**
+ * Suggests for what follows a sign. Better suggestions may be pending.
+ * @typedef {(begun: string) => {suggestions: Suggestion[], isPending?: boolean}} Suggester
+ */
 
 const SUGGESTED = 6;
 /** A chat can have a thousand commands. */

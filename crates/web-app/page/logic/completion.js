@@ -3,7 +3,7 @@ import { AT_SIGN, WORD_LETTER, WORD_START } from './mentions.js';
 import { endsInCode } from './outgoing.js';
 
 const WORD = String.raw`[^\s@＠#＃:：,，]{1,64}`;
-/** The name of a person or a channel, as far as it is typed. A space after its first word may end it, but one after a later word does not. */
+/** The name of a person or a channel, as far as it is typed. A space at the end closes only a name of one word. */
 const NAME = String.raw`((?:${WORD}(?:(?: ${WORD}){1,6} ?)?)?)$`;
 /** The beginnings at the end of a text, by their signs. Chinese and Japanese input methods type the wide forms of the signs. */
 const BEGUN = {

@@ -37,7 +37,10 @@ export const withLabels = (message, client) => ({ text: message.text, tree: mess
 export const labelled = (words, message, client) => mapNodes(withMentions(words, message, client), (node) =>
   [typeof node !== 'string' && node.user ? { ...node, text: `@${client.people.label(node.user)}` } : node]);
 
-/** Replaces the leaves outside links, times and verbatim text. @param {TextNode[]} nodes @param {(leaf: TextNode) => TextNode[]} change @returns {TextNode[]} */
+/**
+ * Replaces the leaves outside links, times and verbatim text.
+ * @param {TextNode[]} nodes @param {(leaf: TextNode) => TextNode[]} change @returns {TextNode[]}
+ */
 const mapNodes = (nodes, change) => nodes.flatMap((node) => {
   if (typeof node === 'string' || !node.children) return change(node);
   return ['link', 'verbatim', 'time'].includes(node.type) ? node : { ...node, children: mapNodes(node.children, change) };

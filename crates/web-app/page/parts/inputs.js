@@ -1,11 +1,6 @@
-import { button, h, icon, keep, redraw } from '../dom.js';
-import { personIn } from '../logic/names.js';
-import { search } from '../logic/text.js';
+import { button, h, icon, keep } from '../dom.js';
 import { t } from '../settings.js';
 import { form } from './forms.js';
-
-/** The most people that a field suggests. A list of all would be slow in a large company. */
-const SUGGESTED = 50;
 
 /** @param {HTMLInputElement} input @param {string} label @param {string} hint @returns {HTMLElement} */
 export const checkbox = (input, label, hint) => h('label', { class: 'check' }, input, h('span', null, label, h('span', { class: 'hint' }, hint)));
@@ -37,30 +32,6 @@ export function segments({ name, label, options, chosen, hidesLabel }, choose) {
 
 /** An input for the user's present password. @returns {HTMLInputElement} */
 export const passwordInput = () => h('input', { name: 'password', type: 'password', autocomplete: 'current-password', required: true, maxLength: 1000 });
-
-/**
- * An input for a person, which suggests names and display names. `client.people.resolve` turns its text into an account.
- * @param {import('../logic/client.js').Client} client @param {string} name @param {(user: string) => boolean} isSuggested
- * @returns {[HTMLInputElement, HTMLElement]}
- */
-export function personInput({ people }, name, isSuggested) {
-  const list = h('datalist', { id: `${name}-people` });
-  const suggest = () => {
-    const candidates = people.active().filter(({ user }) => isSuggested(user));
-    const options = search(candidates, input.value, ({ user }) => `${user} ${people.label(user)}`).slice(0, SUGGESTED)
-      .map(({ user, bot, guest }) => ({ value: user, label: people.markedAuthor({ from: user, bot }) + (guest ? ` · ${t.accounts.guest.mark}` : '') }));
-    redraw(list, options.map((option) => h('option', option)));
-  };
-  const update = () => {
-    suggest();
-    people.seek(personIn(input.value));
-    if (people.isPartial) people.searched().then(suggest);
-  };
-  const input = h('input', { name, list: list.id, required: true, autocomplete: 'off', onfocus: update, oninput: update });
-  people.refresh();
-  update();
-  return [input, list];
-}
 
 /**
  * Shows a set of names, and lets the user add to it with a picker, and take names out.

@@ -31,6 +31,7 @@ class Webhooks extends View {
 
   build() {
     this.client.directory.loadAll();
+    this.keepCurrent(() => this.#renew());
   }
 
   update() {
@@ -86,6 +87,13 @@ class Webhooks extends View {
     }
     this.#isSearching = false;
     this.update();
+  }
+
+  /** Fetches the listed webhooks again. Their channel may have been renamed or deleted. */
+  #renew() {
+    for (const [channel, hooks] of this.#found) {
+      if (hooks.length) this.#fetch(channel).catch(({ reason }) => reason === 'no_such_channel' && this.#found.delete(channel));
+    }
   }
 
   /** @param {string} channel @returns {Promise<void>} */

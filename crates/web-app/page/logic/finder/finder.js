@@ -109,7 +109,9 @@ export class Finder {
     const isPartial = source.holding !== 'whole';
     const earlier = isPartial ? this.#answered?.found.items : undefined;
     const basis = [earlier, isPartial, ...source.basis];
-    if (!areSame(basis, this.#held.basis)) this.#held = { basis, items: source.held(earlier ?? []).filter((item) => source.includes(item)) };
+    if (!areSame(basis, this.#held.basis)) {
+      this.#held = { basis, items: source.held(earlier ?? []).filter((item) => source.includes(item)) };
+    }
     const items = source.search(this.#held.items, query);
     return { items: items.slice(0, limit), total: items.length, state, isPartial };
   }
@@ -118,11 +120,14 @@ export class Finder {
 /** @param {unknown[]} values @param {unknown[]} others @returns {boolean} */
 export const areSame = (values, others) => values.length === others.length && values.every((value, at) => value === others[at]);
 
-/** Waits until a search is no longer pending, but not for long. @param {Client} client @param {() => boolean} isPending @returns {Promise<void>} */
+/**
+ * Waits until a search is no longer pending, but not for long.
+ * @param {Client} client @param {() => boolean} isPending @returns {Promise<void>}
+ */
 export async function untilSettled(client, isPending) {
   if (!isPending()) return;
   const listening = new AbortController();
-  const settled = new Promise((resolve) => client.addEventListener('change', () => isPending() || resolve(true), { signal: listening.signal }));
-  await within(settled, PATIENCE);
+  const { signal } = listening;
+  await within(new Promise((resolve) => client.addEventListener('change', () => isPending() || resolve(true), { signal })), PATIENCE);
   listening.abort();
 }
