@@ -143,7 +143,7 @@ export class Company {
       'handle': () => order('handle', { channel: 'geral', handle: `equipe${++this.#count}` }),
       'team’s name': () => order('team_name', { name: `Firma ${++this.#count}` }),
       'registration': () => order('admission', { registration: this.pick(['open', 'open', 'invite']) }),
-      'passwords': () => order('password_rules', { guarded: !!this.random(3) }),
+      'passwords': () => order('password_rules', { guarded: !this.random(3) }),
       'retention': () => order('retention', { days: 100 + ++this.#count, ...(flip() ? { whole_chat: true } : { channel: channel() }) }),
       'invitation': () => order('invitation_link', { uses: ++this.#count }),
       'bot': () => order('bot', { name: `robo${++this.#count}` }),

@@ -22,6 +22,9 @@ test('an owner sets an age after a confirmation: members see it, and old message
   await meet(channel, owner, member);
   await importMessages([['Senha antiga', 50], ['Pergunta antiga', 40], ['Recado novo', 2]]
     .map(([message, days]) => ({ user: 'Wolney', channel, message, timestamp: daysAgo(days) })));
+  const outsider = await arrive(context, 'Valter');
+  await go(outsider, `#/c/${channel}`);
+  await outsider.waitForSelector(message('Senha antiga'));
   await act(owner, message('Pergunta antiga'), 'reply');
   await reply(owner, 'Resposta nova');
   await owner.waitForSelector(message('Resposta nova', PANEL));
@@ -46,7 +49,9 @@ test('an owner sets an age after a confirmation: members see it, and old message
   await member.waitForSelector(`.subject:text-is("${pt.retention.brief(30)}")`);
   await member.waitForSelector('article:has(.deleted) .replies');
   await owner.waitForSelector(`${PANEL} .deleted`);
-  for (const page of [owner, member]) await eventually(async () => assert.doesNotMatch(await page.textContent('papo-conversation'), /antiga/));
+  for (const page of [owner, member, outsider]) {
+    await eventually(async () => assert.doesNotMatch(await page.textContent('papo-conversation'), /antiga/));
+  }
   await eventually(async () => assert.doesNotMatch(await stored(), /antiga/));
   assert.deepEqual(await member.locator(`${MAIN} .text`).allTextContents(), ['Recado novo']);
   await inspect(member, 'retention-channel-pt-phone');

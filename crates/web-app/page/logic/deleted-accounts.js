@@ -19,6 +19,8 @@ export const namedIn = ({ from, user, mentions = [], reactions = {}, repliers = 
 export class DeletedAccounts {
   /** No account that the page's messages name was deleted up to this index. */
   #checked = 0;
+  /** The names that a guest was told nothing about at an earlier check. @type {Set<string>} */
+  #unseen = new Set();
   #client;
 
   /** @param {import('./client.js').Client} client */
@@ -72,11 +74,27 @@ export class DeletedAccounts {
   async #findDoubtful(users, since) {
     try {
       const { people, missing = [] } = await this.#client.connection.ask('find_people', { users, since });
-      return [...missing, ...people.map((/** @type {{user: string}} */ { user }) => user)];
+      for (const { user } of people) this.#unseen.delete(user);
+      return [...this.#withoutUnseen(missing), ...people.map((/** @type {{user: string}} */ { user }) => user)];
     } catch (/** @type {any} */ failure) {
       // One text that cannot be a name spoils the whole request.
       if (failure.reason === 'bad_request') return users;
       throw failure;
     }
+  }
+
+  /**
+   * A guest's messages may name somebody who is out of sight for good. Erasing them at each check would leave nothing on the device, so
+   * only what is shown is fetched again.
+   * @param {string[]} missing @returns {string[]} those that are new
+   */
+  #withoutUnseen(missing) {
+    const { store, guest } = this.#client;
+    if (!guest) return missing;
+    const isUnseen = (/** @type {Entry} */ entry) => namedIn(entry).some((name) => this.#unseen.has(name));
+    for (const feed of store.shown ? store.feedsOf(store.get(store.shown)) : []) feed.isStale ||= feed.entries.some(isUnseen);
+    const added = missing.filter((name) => !this.#unseen.has(name));
+    for (const name of added) this.#unseen.add(name);
+    return added;
   }
 }
