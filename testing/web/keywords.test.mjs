@@ -15,9 +15,9 @@ async function open(preferences) {
 }
 
 test('the page finds keywords where the servidor does', async () => {
-  const { emoji } = (await Session.open()).client;
+  const { emoji, store } = (await Session.open()).client;
   emoji.fileOf = (code) => (code === ':deploy-parrot:' ? 'picture' : undefined);
-  const client = { emoji, people: new Map([['bot', { user: 'bot', display_name: 'Release Helper' }]]) };
+  const client = { emoji, store, people: new Map([['bot', { user: 'bot', display_name: 'Release Helper' }]]) };
   for (const [keyword, text, expected, tree] of JSON.parse(readFileSync(new URL('keywords.json', import.meta.url), 'utf8'))) {
     assert.deepEqual(new Keywords([keyword]).foundIn({ text, tree }, client), expected ? [keyword] : [], `${keyword} in ${text}`);
   }

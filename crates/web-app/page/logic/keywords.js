@@ -2,13 +2,16 @@
  * Finds the user's keywords in a message, to highlight them. Whether a message calls the user is for the servidor's counts to say.
  * This repeats `crates/protocol/src/preferences/keywords`, and both are tested against `testing/web/keywords.json`.
  */
+import { withMentions } from './mention-names.js';
 import { passagesOf } from './passages.js';
-import { withDisplayNames } from './tree.js';
 import { foldLetters, WORD } from './words.js';
 
-/** A word or a sign in its folded form, where it is in the text, and whether a space precedes it. @typedef {{key: string, start: number, end: number, isSpaced: boolean}} Token */
+/**
+ * A word or a sign in its folded form, where it is in the text, and whether a space precedes it.
+ * @typedef {{key: string, start: number, end: number, isSpaced: boolean}} Token
+ */
 /** @typedef {{keyword: string, start: number, end: number}} Match */
-/** @typedef {{text?: string | null, tree?: import('./entry.js').TextNode[], mentions?: string[]}} Message */
+/** An entry, an event, or some of their keys. @typedef {Record<string, any>} Message */
 
 export const MOST_KEYWORDS = 50;
 export const LONGEST_KEYWORD = 50;
@@ -60,15 +63,20 @@ export class Keywords {
     this.#phrases = all.map((keyword) => ({ keyword, tokens: tokensOf(keyword) })).sort((a, b) => b.tokens.length - a.tokens.length);
   }
 
-  /** The keywords that a message has, each once. @param {Message} message @param {Pick<import('./client.js').Client, 'people' | 'emoji'>} client @returns {string[]} */
-  foundIn({ text, tree = [text ?? ''], mentions = [] }, { people, emoji }) {
+  /**
+   * The keywords that a message has, each once.
+   * @param {Message} message @param {Pick<import('./client.js').Client, 'people' | 'store' | 'emoji'>} client @returns {string[]}
+   */
+  foundIn({ id = '', text, tree = [text ?? ''], mentions }, client) {
     if (!this.all.length) return [];
-    const called = mentions.flatMap((user) => people.get(user) ?? []);
-    const passages = passagesOf(withDisplayNames(tree, called), (words) => emoji.split(words));
+    const passages = passagesOf(withMentions(tree, { id, text, mentions }, client), (words) => client.emoji.split(words));
     return [...new Set(passages.flatMap((passage) => this.matchesIn(passage)).map(({ keyword }) => keyword))];
   }
 
-  /** A symbol matches only as a whole. @param {import('./passages.js').Passage} passage @returns {Match[]} in order, and without overlaps */
+  /**
+   * A symbol matches only as a whole.
+   * @param {import('./passages.js').Passage} passage @returns {Match[]} in order, and without overlaps
+   */
   matchesIn({ text, isSymbol }) {
     /** @type {Match[]} */
     const matches = [];

@@ -23,9 +23,14 @@ export function passagesOf(tree, splitAtEmoji) {
   return passages.filter(({ text }) => text);
 }
 
-/** A string goes on with the words before it. @param {TextNode[]} nodes @param {SplitAtEmoji} splitAtEmoji @returns {(string | Passage)[]} */
+/**
+ * A string goes on with the words before it.
+ * @param {TextNode[]} nodes @param {SplitAtEmoji} splitAtEmoji @returns {(string | Passage)[]}
+ */
 const partsOf = (nodes, splitAtEmoji) => nodes.flatMap((node) => {
-  if (typeof node === 'string') return splitAtEmoji(node).map((part) => (typeof part === 'string' ? part : { text: part.code, isSymbol: true }));
+  if (typeof node === 'string') {
+    return splitAtEmoji(node).map((part) => (typeof part === 'string' ? part : { text: part.code, isSymbol: true }));
+  }
   const { type, text = '', children = [] } = node;
   if (type === 'code') return text;
   if (type === 'break') return '\n';

@@ -5,14 +5,14 @@ import { counterOf, recount } from './unread.js';
 /** @typedef {import('./entry.js').Entry} Entry */
 /** @typedef {import('./feed.js').Feed} Feed */
 /** @typedef {import('./store.js').Conversation} Conversation */
-/** @typedef {Pick<import('./client.js').Client, 'user' | 'handles' | 'preferences' | 'people' | 'emoji'>} Reader */
+/** @typedef {Pick<import('./client.js').Client, 'user' | 'handles' | 'preferences' | 'people' | 'store' | 'emoji'>} Reader */
 
 /** Whether a message or an edit mentions the user, or has a keyword of theirs. @param {Record<string, any>} keys @param {Reader} reader @returns {boolean} */
-export function isMention({ from, text, message, tree, mentions, mentions_all, former_handles }, reader) {
+export function isMention({ id, from, text, message, tree, mentions, mentions_all, former_handles }, reader) {
   const { user, handles, preferences } = reader;
   if (from === user) return false;
   const isNamed = !!mentions_all || handles.callsUser(mentions) || handles.calledUser({ mentions, former_handles });
-  return isNamed || preferences.keywords.foundIn({ text: text ?? message, tree, mentions }, reader).length > 0;
+  return isNamed || preferences.keywords.foundIn({ id, text: text ?? message, tree, mentions }, reader).length > 0;
 }
 
 /** The user's progress through a conversation, or through one of its threads. */

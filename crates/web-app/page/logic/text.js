@@ -98,7 +98,10 @@ export class NameQuery {
   }
 }
 
-/** Returns the items with a name that fits, the best first. @template T @param {T[]} items @param {string} typed @param {(item: T) => Names} namesOf */
+/**
+ * Returns the items with a name that fits, the best first.
+ * @template T @param {T[]} items @param {string} typed @param {(item: T) => Names} namesOf
+ */
 export function search(items, typed, namesOf) {
   if (!typed.trim()) return items;
   const query = new NameQuery(typed);
@@ -111,7 +114,10 @@ export function nearly(items, typed, namesOf) {
   return ranked(items, (item) => query.nearFit(namesOf(item)));
 }
 
-/** Like `search`, but forgives typos if that finds nothing. @template T @param {T[]} items @param {string} typed @param {(item: T) => Names} namesOf */
+/**
+ * Like `search`, but forgives typos if that finds nothing.
+ * @template T @param {T[]} items @param {string} typed @param {(item: T) => Names} namesOf
+ */
 export function searchLoosely(items, typed, namesOf) {
   const found = search(items, typed, namesOf);
   return found.length ? found : nearly(items, typed, namesOf);
@@ -132,7 +138,10 @@ export function complete(items, typed, namesOf) {
   });
 }
 
-/** Leaves out the items whose rank is Infinity. Equal ones keep their order. @template T @param {T[]} items @param {(item: T) => number} rankOf */
+/**
+ * Leaves out the items whose rank is Infinity. Equal ones keep their order.
+ * @template T @param {T[]} items @param {(item: T) => number} rankOf
+ */
 function ranked(items, rankOf) {
   const found = items.map((item) => ({ item, rank: rankOf(item) })).filter(({ rank }) => rank < Infinity);
   return found.sort((a, b) => a.rank - b.rank).map(({ item }) => item);
@@ -160,16 +169,23 @@ function hasInOrder(name, word) {
   return true;
 }
 
-/** The fewest typos with which the typed text begins one of the tails, if its length allows so many. @param {string} typed @param {string[]} tails */
+/**
+ * The fewest typos with which the typed text begins one of the tails, if its length allows so many.
+ * @param {string} typed @param {string[]} tails
+ */
 function typosIn(typed, tails) {
   const letters = lengthOf(typed);
-  const mayHaveTypo = (/** @type {string} */ tail) => (letters === ONE_SWAP ? firstLetters(tail) === firstLetters(typed) : letters >= ONE_TYPO);
+  /** @param {string} tail */
+  const mayHaveTypo = (tail) => (letters === ONE_SWAP ? firstLetters(tail) === firstLetters(typed) : letters >= ONE_TYPO);
   if (tails.some((tail) => tail.startsWith(typed))) return 0;
   if (tails.some((tail) => beginsWith([...tail], [...typed], 1) && mayHaveTypo(tail))) return 1;
   return letters >= TWO_TYPOS && tails.some((tail) => beginsWith([...tail], [...typed], 2)) ? 2 : Infinity;
 }
 
-/** A typo is a missing, extra or wrong letter, or two swapped ones. @param {string[]} name @param {string[]} typed @param {number} typos @returns {boolean} */
+/**
+ * A typo is a missing, extra or wrong letter, or two swapped ones.
+ * @param {string[]} name @param {string[]} typed @param {number} typos @returns {boolean}
+ */
 function beginsWith(name, typed, typos) {
   const at = typed.findIndex((letter, position) => letter !== name[position]);
   if (at < 0 || !typos) return at < 0;

@@ -86,14 +86,9 @@ pub fn match_keywords(chat: &ChatState, operation: &Operation, replaced: Option<
 /// Whether a name after an `@` is drawn as a mention. The mentions of an edit cannot say so for the text that it replaces.
 fn is_mention(chat: &ChatState, conversation: ConversationId, spelling: &str) -> bool {
     let Ok(name) = names::refer(spelling) else { return false };
-    let may_read = |user| match conversation {
-        ConversationId::Channel(channel) => chat.channels.may_read(Some(user), channel),
-        ConversationId::User(recipient) => user == recipient,
-    };
     match channels::id_of(chat, NameKind::User, &name) {
-        _ if Crowd::of(spelling).is_some() => true,
+        _ if Crowd::of(spelling).is_some() || chat.accounts.user(&name).is_some() => true,
         Some(handle) if chat.handles.channel_of_handle(handle).is_some() => true,
-        Some(user) if chat.accounts.user(&name).is_some() => may_read(user),
         _ => {
             let mut fitting =
                 chat.accounts.also_known_as(&name).filter(|user| hears_keywords(chat, *user, conversation));
