@@ -198,7 +198,10 @@ pub(super) const COMMANDS: &[Command] = &[
     Command {
         words: &["canal", "channel"],
         usage: Both("CANAL", "CHANNEL"),
-        help: Both("cria um canal e entra nele", "creates a channel and enters it"),
+        help: Both(
+            "entra num canal, e o cria se não existir",
+            "enters a channel, and creates it if there is none",
+        ),
         fields: &[(Both("Canal", "Channel"), Takes::NewChannel)],
         run: |_, channel, _| Ok(Action::Create { channel: channel.to_owned(), private: false }),
     },

@@ -98,7 +98,7 @@ pub(super) const COMMANDS: &[Command] = &[
             "for administrators: shows the invitation links that still work",
         ),
         fields: &[],
-        run: |_, _, _| Ok(Action::Query(Invitations {}.into())),
+        run: |_, _, _| Ok(Action::Query(Invitations::default().into())),
     },
     Command {
         words: &["revogar", "revoke"],

@@ -90,6 +90,20 @@ impl<C: Chat> Controller<C> {
             Pending::Enter { channel, create: true, .. } if absent => {
                 Pending::Create { channel, private: false }
             }
+            // A servidor says what has the name only if the user may read that channel.
+            Pending::Create { channel, private: false }
+                if outcome.failure().is_some_and(|it| it.taken_by.is_some()) =>
+            {
+                Pending::Enter { channel, create: false, created: false }
+            }
+            // A guest, or a token that only reads, may create no channel at all.
+            Pending::Create { channel, private: false }
+                if matches!(outcome, RequestOutcome::Refused(_))
+                    && self.me.as_ref().is_some_and(|me| me.following.find(&channel).is_some()) =>
+            {
+                self.enter(channel, false);
+                return None;
+            }
             Pending::History(mut reading) => {
                 if matches!(outcome, RequestOutcome::Stored(Answer::History(page)) if reading.take(page)) {
                     Pending::History(reading)
@@ -175,13 +189,15 @@ impl<C: Chat> Controller<C> {
             Pending::Do(own, _) => {
                 (Some(own.clone()), reason.and_then(|reason| self.why_shut_out(own, reason)))
             }
-            Pending::Create { channel, .. } if reason == Some(Reason::Refused(Refusal::ChannelExists)) => (
-                None,
-                Some(say!(
-                    "para entrar nele: /entrar {channel}; se for privado, só com um convite de lá",
-                    "to join it: /join {channel}; if it is private, somebody in it must invite you"
-                )),
-            ),
+            Pending::Create { channel, .. } if reason == Some(Reason::Refused(Refusal::ChannelExists)) => {
+                let is_readable = answered.outcome.failure().is_some_and(|it| it.taken_by.is_some());
+                let hint = if is_readable {
+                    say!("para entrar nele: /entrar {channel}", "to join it: /join {channel}")
+                } else {
+                    say!("escolha outro nome", "choose another name")
+                };
+                (None, Some(hint))
+            }
             Pending::Enter { channel, .. } if reason == Some(Reason::Refused(Refusal::NoSuchChannel)) => {
                 (None, Some(self.instead_of_joining(channel)))
             }
@@ -246,6 +262,12 @@ impl<C: Chat> Controller<C> {
                     self.notices.push(Notice::Remark(say!(
                         "Se esse nome não é seu, tecle Enter e escolha outro: o convite vale para ele.",
                         "If that name is not yours, press Enter and choose another: the invitation is kept for it."
+                    )));
+                }
+                if failure.reason == Reason::WrongPassword {
+                    self.notices.push(Notice::Remark(say!(
+                        "Contas desativadas, como a de um convidado depois da data final, também não entram.",
+                        "A deactivated account, such as a guest's after its end date, cannot log in either."
                     )));
                 }
                 let user = login.user;

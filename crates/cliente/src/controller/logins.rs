@@ -352,7 +352,9 @@ impl<C: Chat> Controller<C> {
 
     /// Enters the channel of the last run once the session follows it. A new cluster may know of that only later, after an import.
     pub(super) fn come_back_to_channel(&mut self) {
-        let Some(me) = self.me.as_ref().filter(|me| !me.is_open) else { return };
+        // The user has asked for a channel, which may be the same one.
+        let is_entering = self.pending.values().any(Pending::is_entering);
+        let Some(me) = self.me.as_ref().filter(|me| !me.is_open && !is_entering) else { return };
         let left = me.state.channel.as_ref().and_then(|channel| me.following.find(channel));
         if let Some(channel) = left.map(str::to_owned) {
             self.entered(channel, false);

@@ -196,6 +196,10 @@ impl Pending {
         matches!(self, Self::Identify(_)) || matches!(self, Self::Login(login) if login.token.is_some())
     }
 
+    pub(super) const fn is_entering(&self) -> bool {
+        matches!(self, Self::Enter { .. } | Self::Create { .. } | Self::Visit(_))
+    }
+
     pub(super) fn is_leaving(&self) -> bool {
         matches!(self, Self::Do(own, _) if matches!(own.operation, Operation::Leave(_) | Operation::DeleteChannel(_)))
     }

@@ -17,7 +17,7 @@ use papo_client::operation::{CreateChannel, Join, Leave, OperationReply, SendMes
 use papo_client::query::QueryReply;
 use papo_client::{Answer, Answered, Failure, HistoryPage, Reason, Refusal, RequestOutcome, Saved, Service};
 use papo_protocol::clock::WallTime;
-use papo_protocol::wire::reply::Message;
+use papo_protocol::wire::reply::{Message, NameHolder};
 
 use super::*;
 use crate::state::UserState;
@@ -141,6 +141,40 @@ fn a_created_channel_is_entered() {
     assert_eq!(harness.controller.prompt(), "ana@#novo> ");
     let entered = Notice::Entered { channel: "novo".to_owned(), created: true };
     assert!(harness.controller.notices().contains(&entered));
+}
+
+#[test]
+fn a_channel_that_exists_is_entered_unless_a_private_one_was_wanted() {
+    for (line, expected) in [("canal obras", "obras"), ("channel obras", "obras"), ("privado obras", "")] {
+        let mut harness = Harness::logged_in();
+        harness.enter(line);
+        let (request, ask) = harness.last();
+        let taken = Failure::name_taken(ask.service(), Refusal::ChannelExists.into(), NameHolder::Channel);
+        harness.end(request, ask.service(), RequestOutcome::Refused(taken));
+        if harness.controller.is_busy() {
+            assert_eq!(harness.last().1, Join { channel: "obras".into() }.into());
+            harness.succeed();
+        }
+        assert_eq!(harness.controller.channel().unwrap_or_default(), expected, "{line}");
+        assert_eq!(harness.controller.failed, expected.is_empty(), "{line}");
+    }
+}
+
+#[test]
+fn a_hidden_channel_is_not_entered() {
+    let mut harness = Harness::logged_in();
+    harness.enter("canal cofre");
+    harness.refuse(Refusal::ChannelExists);
+    assert!(!harness.controller.is_busy() && harness.controller.failed);
+}
+
+#[test]
+fn a_guest_enters_their_channel_although_they_may_create_none() {
+    let mut harness = Harness::logged_in();
+    harness.enter("canal geral");
+    harness.refuse(Refusal::Denied);
+    assert_eq!(harness.controller.channel(), Some("geral"));
+    assert!(!harness.controller.failed);
 }
 
 #[test]
