@@ -319,7 +319,7 @@ impl<B> ClientRequests<B> {
         };
         let moment = self.moment(now, replica, None);
         let told = contain("answer", service, || request.told(replica.chat(), &moment, verdict));
-        let mut answer = told.flatten().map_err(|reason| Failure::new(service, reason));
+        let mut answer = told.flatten().map_err(|reason| request.failure(replica.chat(), reason));
         // Clients without a session cannot follow a link, and keep the replies of the old system.
         if let Ok(Answer::Done(_, done)) = &mut answer
             && request.authenticated_user.is_some()

@@ -14,6 +14,7 @@ import handles from './handles/en.js';
 import keys from './keys/en.js';
 import logins from './logins/en.js';
 import mail from './mail/en.js';
+import names from './names/en.js';
 import notifications from './notifications/en.js';
 import polls from './polls/en.js';
 import previews from './previews/en.js';
@@ -66,7 +67,7 @@ const errors = {
   unavailable: 'The chat did not answer. Try again in a few seconds.',
   not_ordered: 'The chat has no majority of servers right now. Nothing was stored; try again in a while.',
   bad_request: 'The chat does not accept that. Check what you wrote.',
-  channel_exists: 'There is a channel with that name. Choose another one, or join it.',
+  channel_exists: 'That name is not available for a channel. Choose another one.',
   no_such_channel: 'There is no such channel.',
   no_such_user: 'There is nobody with that name. Check the spelling.',
   no_such_message: 'There is no such message.',
@@ -122,6 +123,7 @@ export default {
   blocks,
   bots,
   handles,
+  names,
   mail,
   polls,
   forms,
@@ -159,11 +161,11 @@ export default {
   frame,
   details,
   admin,
-  errorText: ({ reason = 'other', description, message, retry_after_ms }) => {
+  errorText: ({ reason = 'other', description, message, retry_after_ms, taken_by = '', name_error = '' }) => {
     if (reason === 'rate_limited') {
       return `Too many attempts. Wait ${retry_after_ms ? count(Math.ceil(retry_after_ms / 1000), 'second', 'seconds') : 'a moment'} and try again.`;
     }
-    return errors[reason] ?? (description || message || errors.other);
+    return names.takenBy[taken_by] ?? names.errors[name_error] ?? errors[reason] ?? (description || message || errors.other);
   },
   close: 'Close',
   cancel: 'Cancel',
@@ -437,7 +439,6 @@ export default {
     privateHint: 'Only people who are added see the channel and what is said in it.',
     createButton: 'Create channel',
     nothing: 'No channel has that name.',
-    more: (n) => `There are ${n.toLocaleString('en')} more. Type a part of the name to find them.`,
   },
 
   people: {

@@ -14,6 +14,7 @@ import handles from './handles/pt-BR.js';
 import keys from './keys/pt-BR.js';
 import logins from './logins/pt-BR.js';
 import mail from './mail/pt-BR.js';
+import names from './names/pt-BR.js';
 import notifications from './notifications/pt-BR.js';
 import polls from './polls/pt-BR.js';
 import previews from './previews/pt-BR.js';
@@ -65,7 +66,7 @@ const errors = {
   invalid_session: 'Sua sessão terminou: ela venceu, a senha foi trocada, você ou um administrador a encerrou, ou a conta foi desativada. Entre de novo.',
   unavailable: 'O chat não respondeu. Tente de novo em alguns segundos.',
   not_ordered: 'O chat está sem maioria de servidores agora. Nada foi gravado; tente de novo daqui a pouco.',
-  channel_exists: 'Já existe um canal com esse nome. Escolha outro, ou entre nele.',
+  channel_exists: 'Esse nome não está disponível para um canal. Escolha outro.',
   no_such_channel: 'Esse canal não existe.',
   no_such_user: 'Não há ninguém com esse nome. Confira como se escreve.',
   no_such_message: 'Essa mensagem não existe mais.',
@@ -120,6 +121,7 @@ export default {
   blocks,
   bots,
   handles,
+  names,
   mail,
   polls,
   forms,
@@ -157,12 +159,12 @@ export default {
   frame,
   details,
   admin,
-  /** @param {{reason?: string, description?: string, message?: string, retry_after_ms?: number}} error */
-  errorText: ({ reason = 'other', description, message, retry_after_ms }) => {
+  /** @param {{reason?: string, description?: string, message?: string, retry_after_ms?: number, taken_by?: string, name_error?: string}} error */
+  errorText: ({ reason = 'other', description, message, retry_after_ms, taken_by = '', name_error = '' }) => {
     if (reason === 'rate_limited') {
       return `Foram tentativas demais. Espere ${retry_after_ms ? count(Math.ceil(retry_after_ms / 1000), 'segundo', 'segundos') : 'um pouco'} e tente de novo.`;
     }
-    return errors[reason] ?? (description || message || errors.other);
+    return names.takenBy[taken_by] ?? names.errors[name_error] ?? errors[reason] ?? (description || message || errors.other);
   },
   close: 'Fechar',
   cancel: 'Cancelar',
@@ -494,8 +496,6 @@ export default {
     privateHint: 'Só quem for incluído vê o canal e o que é dito nele.',
     createButton: 'Criar canal',
     nothing: 'Nenhum canal com esse nome.',
-    /** @param {number} n */
-    more: (n) => `Há mais ${n.toLocaleString('pt-BR')}. Escreva parte do nome para encontrar.`,
   },
 
   people: {

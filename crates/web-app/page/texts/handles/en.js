@@ -32,7 +32,7 @@ export default {
   },
   refusals: {
     no_such_handle: 'No channel has this handle any more.',
-    handle_taken: 'A person, an invitation or another channel has this name. Choose another word.',
+    handle_taken: 'That name is taken. Choose another word.',
     too_many_handles: 'The chat has 1,000 handles already. Remove one first.',
   },
 };

@@ -40,7 +40,7 @@ export default {
   },
   refusals: {
     no_such_handle: 'Nenhum canal tem mais este nome para menções.',
-    handle_taken: 'Uma pessoa, um convite ou outro canal já usa este nome. Escolha outra palavra.',
+    handle_taken: 'Esse nome já está em uso. Escolha outra palavra.',
     too_many_handles: 'Já há 1.000 canais com um nome para menções. Remova algum antes.',
   },
 };

@@ -56,7 +56,7 @@ export default {
     name: 'Name of a new webhook',
     hint: 'An address through which Alertmanager, Grafana, GitLab and others post here, under this name.',
     create: 'Create webhook',
-    taken: 'A person or a bot has that name. Choose another one.',
+    taken: 'That name is taken. Choose another one.',
     shownTitle: (name) => `New webhook ${name}`,
     once: 'Copy it now: it is not shown again. Anybody who has the address can post to this channel.',
     label: 'Address',

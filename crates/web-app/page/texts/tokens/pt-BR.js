@@ -55,7 +55,7 @@ export default {
     name: 'Nome do novo webhook',
     hint: 'Um endereço pelo qual Alertmanager, Grafana, GitLab e outros escrevem aqui, com esse nome.',
     create: 'Criar webhook',
-    taken: 'Esse nome já é de uma pessoa ou de um bot. Escolha outro.',
+    taken: 'Esse nome já está em uso. Escolha outro.',
     shownTitle: (/** @type {string} */ name) => `Novo webhook ${name}`,
     once: 'Copie agora: ele não aparece de novo. Quem tem o endereço pode escrever neste canal.',
     label: 'Endereço',
