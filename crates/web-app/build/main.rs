@@ -20,7 +20,7 @@ use self::minify::minify;
 const PAGE: &str = "page";
 
 /// The style sheets, in the order in which they apply.
-const STYLES: [&str; 25] = [
+const STYLES: [&str; 26] = [
     "theme.css",
     "parts.css",
     "style.css",
@@ -46,6 +46,7 @@ const STYLES: [&str; 25] = [
     "previews.css",
     "mail.css",
     "calls.css",
+    "compact.css",
 ];
 
 /// The service worker keeps its address, at which browsers look for its next version.

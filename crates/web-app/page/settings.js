@@ -6,13 +6,13 @@ import pt from './texts/pt-BR.js';
 /** The settings of this browser. They are shared by all users and survive a logout. */
 const KEY = `papo${scope}-settings`;
 
-/** @typedef {{language?: import('./logic/language.js').Language, theme?: 'light' | 'dark', isSilent?: boolean}} Settings */
+/** @typedef {{language?: import('./logic/language.js').Language, theme?: 'light' | 'dark', rows?: 'compact', isSilent?: boolean}} Settings */
 
 /** @returns {Settings} */
 function load() {
   try {
-    const { language, theme, isSilent } = JSON.parse(browserShelf.getItem(KEY) ?? '{}');
-    return { language, theme, isSilent };
+    const { language, theme, rows, isSilent } = JSON.parse(browserShelf.getItem(KEY) ?? '{}');
+    return { language, theme, rows, isSilent };
   } catch {
     return {};
   }
@@ -57,4 +57,5 @@ addEventListener('storage', ({ key }) => {
 export function apply() {
   document.documentElement.lang = language;
   document.documentElement.dataset.theme = settings.theme ?? '';
+  document.documentElement.dataset.rows = settings.rows ?? '';
 }

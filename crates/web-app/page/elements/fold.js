@@ -14,7 +14,7 @@ const choices = new Map();
  * @returns {HTMLElement} the text itself, if it is short
  */
 export function foldable(text, { id, index }, { isSought, isInCard = false } = {}) {
-  if (linesOf(text, Math.min(80, (innerWidth - 70) / 7)) <= (isInCard ? LONG / 3 : LONG)) return text;
+  if (linesOf(text, columnsOfWindow()) <= (isInCard ? LONG / 3 : LONG)) return text;
   const key = `${id} ${index} ${isInCard}`;
   if (isSought && !choices.has(key)) choices.set(key, true);
   const choose = (/** @type {Event} */ { target }, /** @type {boolean} */ isOpen) => {
@@ -27,6 +27,9 @@ export function foldable(text, { id, index }, { isSought, isInCard = false } = {
   return show(h('div', { class: 'long' }, h('div', { class: 'clip', onfocusin: reveal, onscroll: reveal }, text),
     button('', null, 'unfold', { onclick, 'aria-live': 'off' })), !!choices.get(key));
 }
+
+/** About how many letters fit in a line. Only a wide window has a sidebar beside the text. @returns {number} */
+const columnsOfWindow = () => Math.max(Math.min(80, (innerWidth - 70) / 7), (innerWidth - 420) / 7);
 
 /** @param {HTMLElement} element @param {boolean} isOpen @returns {HTMLElement} */
 function show(element, isOpen) {

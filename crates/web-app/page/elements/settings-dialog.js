@@ -39,9 +39,12 @@ function notificationSettings(client) {
 function appearanceSettings() {
   const { system, light, dark } = texts.themes;
   const themes = [['', system], ['light', light], ['dark', dark]];
+  const densities = [['', texts.densities.comfortable], ['compact', texts.densities.compact]];
   return [
     segments({ name: 'theme', label: texts.theme, options: themes, chosen: settings.theme ?? '' },
       (theme) => change({ theme: /** @type {any} */ (theme || undefined) })),
+    segments({ name: 'rows', label: texts.rows, options: densities, chosen: settings.rows ?? '' },
+      (rows) => change({ rows: rows === 'compact' ? rows : undefined })),
     segments({ name: 'language', label: t.settings.language, options: LANGUAGES, chosen: language },
       (chosen) => changeLanguage(/** @type {any} */ (chosen))),
   ];

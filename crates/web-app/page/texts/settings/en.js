@@ -5,6 +5,8 @@ export default {
   thisDevice: 'This device',
   theme: 'Theme',
   themes: { system: 'System', light: 'Light', dark: 'Dark' },
+  rows: 'Rows of messages',
+  densities: { comfortable: 'Comfortable', compact: 'Compact' },
   password: { title: 'Password', action: 'Change', label: 'Change password' },
   factorHint: 'Logging in then also takes a code from your phone.',
   devices: { title: 'Log out everywhere', hint: 'Your tokens end too, unless you keep them.', action: 'Log out', label: 'Log out everywhere' },

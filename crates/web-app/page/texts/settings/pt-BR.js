@@ -4,6 +4,8 @@ export default {
   thisDevice: 'Este aparelho',
   theme: 'Tema',
   themes: { system: 'Do sistema', light: 'Claro', dark: 'Escuro' },
+  rows: 'Linhas das mensagens',
+  densities: { comfortable: 'Confortáveis', compact: 'Compactas' },
   password: { title: 'Senha', action: 'Alterar', label: 'Alterar a senha' },
   factorHint: 'Pede também um código do seu celular ao entrar.',
   devices: { title: 'Sair em todos os aparelhos', hint: 'Seus tokens também terminam, a menos que você os mantenha.', action: 'Sair', label: 'Sair em todos os aparelhos' },
