@@ -43,7 +43,8 @@ export class Company {
   async attempt(user, service, keys) {
     const headers = { 'authorization': `Bearer ${this.#sessions.get(user)}`, 'idempotency-key': randomUUID() };
     const { response, answer } = await this.#post(`api/v1/${service}`, keys ?? {}, headers);
-    assert.ok(response.status < 500 && !['bad_request', 'unknown_service'].includes(answer.reason), `${service}: ${JSON.stringify(answer)}`);
+    const isUnderstood = !['bad_request', 'unknown_service'].includes(answer.reason);
+    assert.ok(response.status < 500 && isUnderstood, `${service}: ${JSON.stringify(answer)}`);
     return response.ok ? answer : undefined;
   }
 

@@ -93,7 +93,7 @@ async function play(context, seed, areCopiesOff) {
 
 for (const seed of SEEDS) {
   for (const areCopiesOff of [false, true]) {
-    const copies = areCopiesOff ? 'off' : 'on';
-    test(`open screens show what new ones would, with copies on devices ${copies}: seed ${seed}`, (context) => play(context, seed, areCopiesOff));
+    const name = `open screens show what new ones would, with copies on devices ${areCopiesOff ? 'off' : 'on'}: seed ${seed}`;
+    test(name, (context) => play(context, seed, areCopiesOff));
   }
 }

@@ -92,7 +92,7 @@ class AwayNote extends View {
   /** @returns {void} */
   #typed() {
     this.update();
-    // The signal of a new status reaches only those who share a channel with its person.
+    // In a large chat, the signal of a new status reaches only those who share a channel with its person.
     if (this.#conversation.isChannel || Date.now() - this.#fetchedAt < PAUSE) return;
     this.#fetchedAt = Date.now();
     this.client.people.refresh();

@@ -21,9 +21,10 @@ export function passwordRules(client, hasSignOn) {
     const save = (/** @type {object} */ keys) => connection.ask('password_rules', keys).then(renew);
     const isPossible = off || hasSignOn();
     const hint = isPossible ? texts.offHint : texts.offNeedsSignOn;
+    const setGuarded = (/** @type {boolean} */ isOn) => save({ guarded: isOn });
     const setOff = async (/** @type {boolean} */ isOff) => (!isOff || (await confirmOff())) && save({ off: isOff });
     return [
-      ruleSwitch({ name: 'passwords-guarded', label: texts.guard, hint: texts.guardHint, isOn: guarded }, (isOn) => save({ guarded: isOn })),
+      ruleSwitch({ name: 'passwords-guarded', label: texts.guard, hint: texts.guardHint, isOn: guarded }, setGuarded),
       ruleSwitch({ name: 'passwords-off', label: texts.off, hint, isOn: off, isFixed: !isPossible }, setOff),
     ];
   });

@@ -57,7 +57,7 @@ class PersonCard extends View {
     client.presence.featured = [this.#user];
     this.#timer = setInterval(() => this.update(), TICK);
     this.#loadZone();
-    // The signal of a new status reaches only those who share a channel with its person.
+    // In a large chat, the signal of a new status reaches only those who share a channel with its person.
     client.people.refresh();
     client.changed();
   }

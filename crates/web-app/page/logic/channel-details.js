@@ -4,6 +4,7 @@ import { lifetimeOf, spreadFor, staggered } from './long-lists.js';
 import { memberCountOf, MOST_LISTED } from './members.js';
 import { throttle } from './throttle.js';
 
+/** @typedef {import('./connection.js').ChatEvent} ChatEvent */
 /** @typedef {import('./store.js').Conversation} Conversation */
 
 /** The number of channels whose details are fetched in parallel. */
@@ -42,19 +43,20 @@ export class ChannelDetails {
     return [...this.#client.store.conversations.values()].filter(({ isChannel, joined }) => isChannel && joined);
   }
 
-  /** @param {import('./connection.js').ChatEvent} event any event of the connection */
+  /** @param {ChatEvent} event any event of the connection */
   hear(event) {
     if (event.event === 'joined' || event.event === 'restored') this.#learn();
     if (event.event === 'person') this.#hearPerson(event);
     const channel = event.channel && this.#client.store.find(`#${event.channel}`);
     if (!channel) return;
-    const isRestricted = event.event === 'happened' && event.service === 'announcements';
-    const hasOtherMembers = ['member_joined', 'member_left'].includes(event.event) || (event.event === 'happened' && event.service === 'invite');
+    const record = event.event === 'happened' && event.service;
+    const isRestricted = record === 'announcements';
+    const hasOtherMembers = ['member_joined', 'member_left'].includes(event.event) || record === 'invite';
     if (isRestricted) this.#loadedAt.delete(channel);
     if ((channel === this.#shown && (isRestricted || event.event === 'left')) || (channel.group && hasOtherMembers)) this.load(channel.id);
   }
 
-  /** Somebody has changed. They may also have inherited a channel, which no event announces. @param {import('./connection.js').ChatEvent} event */
+  /** Somebody has changed. They may also have inherited a channel, which no event announces. @param {ChatEvent} event */
   #hearPerson(event) {
     const { people, user } = this.#client;
     const spread = event.user === user ? 0 : spreadFor(people.size);

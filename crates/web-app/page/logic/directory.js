@@ -24,7 +24,7 @@ const LONGEST_QUERY = 64;
 const MOST_FOR_TEXTS = 300;
 const PERIOD = 60_000;
 
-/** The channels that the user can see. No event announces a new one, so elements refresh the list while they show it. */
+/** The channels that the user can see. No signal announces their subjects and members, so lists poll while they are shown. */
 export class Directory {
   /** Without groups, and only the first ones if `isPartial`. Undefined until the first answer. @type {Listing[] | undefined} */
   channels;

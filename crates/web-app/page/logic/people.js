@@ -259,7 +259,7 @@ export class People {
     if (event === 'restored') [this.#index, this.#adopted] = [undefined, this.#fetches + 1];
     if (event === 'restored') this.#forgetIndexes();
     if (['member_joined', 'member_left'].includes(event) || ['invite', 'remove'].includes(service)) this.searches.outdate();
-    // The signal `person` reaches only those who share a channel with the person. Others notice when a request is refused.
+    // In a large chat, the signal `person` reaches only those who share a channel with the person.
     if (event === 'restored' || reason === 'no_such_user') this.refresh();
     else if (event === 'member_joined') this.expect(user);
     else if (event === 'message' && from) this.expect(from);

@@ -328,7 +328,7 @@ export class Store {
     const about = { subject, owner, users, isDefault, ...(unlisted > 0 && { unlisted }), ...(announcements && { posters }) };
     // A join has no record, so an unknown member means that its signal was lost.
     const known = conversation.about;
-    if (known && !known.unlisted && users.some((/** @type {string} */ user) => !known.users.includes(user))) conversation.feed.isStale = true;
+    conversation.feed.isStale ||= !!known && !known.unlisted && users.some((/** @type {string} */ user) => !known.users.includes(user));
     Object.assign(conversation, { isPrivate, title, isArchived: archived, group: members, about });
     // A new channel has the name of one that is gone.
     if (conversation.ending?.reason !== 'removed') conversation.ending = null;
