@@ -124,7 +124,10 @@ export class LoginForm extends HTMLElement {
     this.querySelector('h1.invited')?.replaceChildren(this.#welcome);
   }
 
-  /** Adapts the form to what has happened since an invitation was made. @param {string} [ended] @param {string} [user] who has an account by now */
+  /**
+   * Adapts the form to what has happened since an invitation was made.
+   * @param {string} [ended] @param {string} [user] who has an account by now
+   */
   #followInvitation(ended, user) {
     if (ended === 'address_taken') {
       this.note = t.mail.invite.hasAccount;
@@ -165,7 +168,8 @@ export class LoginForm extends HTMLElement {
     const [title, hint, action] = !current.guest ? [t.login.alreadyIn, t.login.alreadyInHint(name), t.login.continueAs]
       : this.#hasEnded ? [ended, notForGuest, t.login.continueAs] : [t.login.invited, guestHint(name), join];
     const proceed = h('button', { class: 'primary', type: 'submit' }, action(name));
-    this.#frame(h('form', { onsubmit }, h('h1', { class: current.guest ? 'invited' : null }, title), h('p', { class: 'hint' }, hint), proceed,
+    const heading = h('h1', { class: current.guest ? 'invited' : null }, title);
+    this.#frame(h('form', { onsubmit }, heading, h('p', { class: 'hint' }, hint), proceed,
       button(t.login.anotherAccount, () => this.#show('invited'))));
     proceed.focus();
   }
@@ -265,7 +269,9 @@ export class LoginForm extends HTMLElement {
     // Without a code, a mistyped name would become a new account.
     if (mode === 'forgotten' && !code) return this.#complain({ description: t.login.resetHint, reason: 'missing' });
     const account = (user.includes('@') ? withoutInvisible(user) : user).trim();
-    const attempt = { user: account, password, register: !isLogin(mode), ...(code && { invitation: code }), ...(factor && { code: factor }) };
+    const attempt = {
+      user: account, password, register: !isLogin(mode), ...(code && { invitation: code }), ...(factor && { code: factor }),
+    };
     const text = JSON.stringify(attempt);
     if (this.#attempt.text !== text) this.#attempt = { text, id: newId() };
     const submit = /** @type {HTMLButtonElement} */ (form.querySelector('[type=submit]'));

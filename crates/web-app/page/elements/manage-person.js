@@ -204,7 +204,8 @@ async function reactivate(client, user) {
   const login = sso ? 'bySso' : by_operator ? 'byOperator' : 'byLink';
   const question = { title: texts.title(name), text: `${texts.text} ${texts[login]}`, action: t.team.manage.readmit, isSafe: true };
   const hasEnded = !!guest_until && Date.parse(guest_until) <= Date.now();
-  const isDone = hasEnded ? reactivateGuest(client, user, question) : askAndSend(client, question, 'reactivate', { user }, texts.done(name));
+  const isDone = hasEnded ? reactivateGuest(client, user, question)
+    : askAndSend(client, question, 'reactivate', { user }, texts.done(name));
   if (!(await isDone)) return false;
   if (login !== 'byLink') return true;
   const canMail = !!email && !!client.mail.state.enabled;

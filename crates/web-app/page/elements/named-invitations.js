@@ -39,9 +39,9 @@ export class NamedInvitations extends View {
     return [
       (hasFilter || active.length > 0) && section({ title: texts.title },
         hasFilter && keep('filter', filterField(this, t.admin.people.search)),
-        this.#list(active),
+        ...this.#list(active),
         !active.length && h('p', { class: 'hint' }, t.people.nothing)),
-      blocked.length > 0 && section({ title: texts.blocked }, this.#list(blocked)),
+      blocked.length > 0 && section({ title: texts.blocked }, ...this.#list(blocked)),
     ];
   }
 

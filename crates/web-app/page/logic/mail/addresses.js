@@ -1,4 +1,4 @@
-/** Finds e-mail addresses in pasted text. It removes what `accounts/address.rs` of the protocol removes, which alone decides what is valid. */
+/** Finds e-mail addresses in pasted text. It cleans them as the protocol's `accounts/address.rs` does, but only that refuses any. */
 
 /** An address with its name, as mail programs copy it. */
 const NAMED = /(?:"[^"\n]{0,200}" ?|(?<![^\s>,;])[^<>,;\n@"]{0,200})?<\s*([^<>\s]*)\s*>/g;
