@@ -13,6 +13,7 @@ const item = (text) => message(text, LIST);
 const heading = (text) => `.item-heading:has-text("${text}")`;
 const texts = (page, pane = LIST) => page.locator(`${pane} article .text`).allTextContents();
 const shows = (page, expected, pane) => eventually(async () => assert.deepEqual(await texts(page, pane), expected));
+const unreadIn = (page, id) => page.$eval('papo-chat', ({ client }, id) => client.store.get(id).unread, id);
 /** Waits until the account has exactly these unread calls. */
 const hasUnread = (page, expected) => eventually(async () => {
   assert.deepEqual((await ask(page, 'activity', { unread: true })).messages.map(({ message }) => message), expected);
@@ -75,8 +76,7 @@ test('the start page lists what calls the user, and marks only what is answered 
   await alba.click('[name=mark-all]');
   await alba.waitForSelector('.intro:has-text("caught up")');
   await hasUnread(alba, []);
-  const { conversations } = await ask(alba, 'unread');
-  assert.ok(conversations.find(({ channel }) => channel === 'compras').unread > 0, 'the small talk was marked too');
+  assert.ok(await unreadIn(alba, '#compras') > 0, 'the small talk was marked too');
   await alba.click('[name=show-all]');
   await shows(alba, calls);
   await alba.click('.origin:has-text("Mention")');
@@ -220,5 +220,5 @@ test('marking all reaches the calls beyond the first page, and no other message'
   await page.keyboard.press('Shift+Escape');
   await page.waitForSelector('.intro:has-text("caught up")');
   await hasUnread(page, []);
-  assert.equal((await ask(page, 'unread')).conversations.find(({ channel }) => channel === 'muitas').unread, 1);
+  await eventually(async () => assert.equal(await unreadIn(page, '#muitas'), 1));
 });

@@ -109,11 +109,12 @@ class AccessReview {
     /** @param {'replace' | 'recover'} name */
     const offerRemedy = (name) => offer(name, () => client.attempt(remedies[name](client, user).finally(() => this.fetch())));
     const mayBeStolen = ['password', 'second_factor', 'login'].includes(kind) && user !== client.user && user !== this.#person;
+    const reinstate = () => this.#reinstate(kind === 'login' ? texts.reinstateLogin : texts.reinstateAddress, [item], subject);
     const manage = () => remedies.manage(client, user).addEventListener('close', () => client.attempt(this.fetch()));
     return [
       mayBeStolen && offerRemedy('recover'),
       ...(isAddress ? [offerRemedy('replace'), offerToEnd('erase', 'email', { user })] : [offer('manage', manage)]),
-      suspended && offer('reinstate', () => this.#reinstate(kind === 'login' ? texts.reinstateLogin : texts.reinstateAddress, [item], subject)),
+      suspended && offer('reinstate', reinstate),
     ];
   }
 

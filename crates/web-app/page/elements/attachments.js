@@ -190,6 +190,7 @@ function drawPlayer(file, kind) {
   });
   if (kind === 'audio') watchSound(player, file.size);
   player.src = addressOfFile(file.id);
-  const element = h('div', { class: `player ${kind}` }, h('div', { class: 'stage' }, player, hint), isVoice ? drawVoiceCard(file) : drawCard(file));
+  const card = isVoice ? drawVoiceCard(file) : drawCard(file);
+  const element = h('div', { class: `player ${kind}` }, h('div', { class: 'stage' }, player, hint), card);
   return element;
 }

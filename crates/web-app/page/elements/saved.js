@@ -60,8 +60,10 @@ export function openReminder(client, entry) {
   const input = h('input', { type: 'datetime-local', name: 'remind_at', required: true, value, max: '9998-12-31T23:59' });
   const presets = h('div', { class: 'menu' });
   // The device may change its time zone while the dialog is open.
-  const drawPresets = () => redraw(presets, PRESETS.map(([title, time], n) =>
-    row({ title, end: h('span', { class: 'hint' }, presetText(time())), press: () => client.attempt(set(time())) }, { autofocus: n === 0 })));
+  const drawPresets = () => redraw(presets, PRESETS.map(([title, time], n) => {
+    const end = h('span', { class: 'hint' }, presetText(time()));
+    return row({ title, end, press: () => client.attempt(set(time())) }, { autofocus: n === 0 });
+  }));
   drawPresets();
   const dialog = openDialog({ title: texts.remind, kind: 'small' }, presets,
     form(() => set(new Date(input.value)), field(texts.chosen, input), h('div', { class: 'buttons' },

@@ -17,7 +17,9 @@ import { complaint, explain } from './complaint.js';
 /** The most characters in a section's name. */
 const LONGEST = 64;
 /** The names of the sections that everybody has. @type {Record<string, string>} */
-export const TITLES = { favourites: t.arranging.favourites, people: t.sidebar.people, channels: t.sidebar.channels, muted: t.arranging.muted };
+export const TITLES = {
+  favourites: t.arranging.favourites, people: t.sidebar.people, channels: t.sidebar.channels, muted: t.arranging.muted,
+};
 
 /** @param {Client} client @param {HTMLElement} anchor @param {string} title @param {(Action | false)[]} actions @returns {void} */
 function offer(client, anchor, title, actions) {

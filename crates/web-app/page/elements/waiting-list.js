@@ -4,6 +4,7 @@ import { explain } from '../logic/actions.js';
 import { isMisplaced, isOvertaken } from '../logic/expectations/expectation.js';
 import { summaryOf } from '../logic/files/display.js';
 import { gistOf } from '../logic/forwards.js';
+import { withLabels } from '../logic/mention-names.js';
 import { labelOf } from '../logic/store.js';
 import { hasFailed, listedWrites, mayRetry } from '../logic/unsent.js';
 import { openDialog } from '../parts/dialog.js';
@@ -87,9 +88,11 @@ function drawChoices(client, write, description) {
 }
 
 /** The user's own text, or the message that an action is about. The outbox holds no copy of that message. @param {Client} client @param {Write} write */
-function excerptOf({ actions, people, store, uploads }, write) {
+function excerptOf(client, write) {
+  const { actions, people, store, uploads } = client;
   const { request: { message, target }, correction: text = message } = write;
   if (text !== undefined) return summaryOf(gistOf({ text }, t.forwarding.mark), write.files ?? uploads.inWrite(write));
   const entry = store.feedsOf(actions.conversationOf(write)).flatMap(({ entries }) => entries).find(({ index }) => index === target);
-  return entry && !entry.deleted ? `${people.inSentence(entry.from)}: ${summaryOf(gistOf(entry, t.forwarding.mark), entry.files)}` : '';
+  if (!entry || entry.deleted) return '';
+  return `${people.inSentence(entry.from)}: ${summaryOf(gistOf(withLabels(entry, client), t.forwarding.mark), entry.files)}`;
 }

@@ -58,8 +58,10 @@ export function chooseTime(anchor) {
     popover.close();
   };
   const presets = presetsAt(new Date());
-  const rows = presets.map(({ name, at }, n) =>
-    row({ title: texts.presets[name], end: h('span', { class: 'hint' }, presetText(at)), press: () => choose(at) }, { name, autofocus: n === 0 }));
+  const rows = presets.map(({ name, at }, n) => {
+    const end = h('span', { class: 'hint' }, presetText(at));
+    return row({ title: texts.presets[name], end, press: () => choose(at) }, { name, autofocus: n === 0 });
+  });
   const time = timeField(presets[1].at);
   const popover = openPopover(anchor, { title: texts.later, width: WIDTH }, h('div', { class: 'menu' }, rows),
     form(async () => choose(time.read()), time.element, h('div', { class: 'buttons' }, h('button', { class: 'primary' }, texts.schedule))));

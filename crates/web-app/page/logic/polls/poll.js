@@ -94,7 +94,7 @@ export function changedVotes(entry, text) {
   return voted.map((emoji) => ({ from: before.get(emoji), to: after.get(emoji) })).filter(({ from, to }) => from !== to);
 }
 
-/** Whether an edit of a poll gives another meaning to a number that has votes. @param {Entry} entry @param {string} text @returns {boolean} */
+/** Whether an edit gives another meaning to a number that has votes. @param {Entry} entry @param {string} text @returns {boolean} */
 export const changesVotes = (entry, text) => changedVotes(entry, text).length > 0;
 
 /** Whether an edit replaces a question on which people have voted. @param {Entry} entry @param {string} text @returns {boolean} */
