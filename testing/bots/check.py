@@ -62,10 +62,9 @@ def presses(checks: Checks, bot: Bot) -> None:
 
 
 def command(checks: Checks, bot: Bot) -> None:
-    shown = answer_to(bot, "run_command", channel=bot.channel, name=bot.name, text="v8")["message"]
-    checks.that(f"the channel sees who has run the command of {bot.name}", shown.endswith(f"@ana `/{bot.name}`"), shown)
+    answer_to(bot, "run_command", channel=bot.channel, name=bot.name, text="v8")
     bot.wait_for_ephemeral("deploying v8")
-    posted = until(f"{bot.name} answers", lambda: {it["message"] for it in bot.messages() if "v8" in it["message"]})
+    posted = {it["message"] for it in bot.messages() if "v8" in it["message"]}
     checks.that(f"{bot.name} answers a command, both to the person alone and in the channel", posted == {"deployed v8"}, posted)
 
 

@@ -58,8 +58,8 @@ pub(in crate::routes) struct ResponseTicket {
     /// In Slack, the answer to a press replaces its message unless it says otherwise. Bots without settings must ask for that.
     #[serde(default)]
     replaces_by_default: bool,
-    /// The name of the command. Its text stays between the person and the bot.
-    #[serde(default)]
+    /// The name of the command, which a public acknowledgement shows. A `response_url` does not, so apps use that for anonymous posts.
+    #[serde(skip)]
     command: Option<String>,
 }
 
@@ -101,7 +101,10 @@ impl ResponseTicket {
             let call =
                 Call::parse(caller, &headers, "", body, "application/json", |answer| self.readers(answer))
                     .await?;
-            if call.arguments.message.is_none() && !is_public(&call.arguments) {
+            if let Some(command) = self.command.as_deref().filter(|_| is_public(&call.arguments)) {
+                Box::pin(self.post_command(&call, command)).await?;
+            }
+            if call.arguments.message.is_none() {
                 return Ok(());
             }
             self.respond(call, self.original).await
@@ -162,12 +165,8 @@ impl ResponseTicket {
         } else if deletes || replaces && is_public {
             call.ask(self.ephemeral(self.original)).await?;
         }
-        let command = self.command.as_deref().filter(|_| is_public);
-        if let Some(command) = command {
-            Box::pin(self.post_command(&call, command)).await?;
-        }
         if call.arguments.message.is_none() {
-            return if deletes || command.is_some() { Ok(()) } else { Err(PayloadError::NoText.into()) };
+            return if deletes { Ok(()) } else { Err(PayloadError::NoText.into()) };
         }
         if is_public && self.post(&call).await? {
             return Ok(());
@@ -176,7 +175,7 @@ impl ResponseTicket {
         Ok(show(&call, self.ephemeral(id)).await?)
     }
 
-    /// Shows who has run which command, once for all its public answers.
+    /// Shows who has run which command. Its text stays between the person and the bot.
     async fn post_command(&self, caller: &Caller, command: &str) -> Result<(), Error> {
         let Some(person) = &self.person else { return Ok(()) };
         let line = json!({ "type": "mrkdwn", "text": format!("<@{person}> `/{command}`") });
@@ -186,8 +185,9 @@ impl ResponseTicket {
         let headers: HeaderMap =
             key.into_iter().map(|key| (HeaderName::from_static("idempotency-key"), key)).collect();
         let readers = |_: &Arguments| self.conversation.clone();
-        let mut call =
-            Call::parse(caller.clone(), &headers, "", body.to_string().into(), JSON, readers).await?;
+        let mut caller = caller.clone();
+        caller.has_slack_ids = true;
+        let mut call = Call::parse(caller, &headers, "", body.to_string().into(), JSON, readers).await?;
         // The layout still shows the person, who needs no notification of their own command.
         for part in call.arguments.message.iter_mut().flat_map(|message| &mut message.parts) {
             part.text = papo_markup::silence(&part.text, &[], MESSAGE_BYTES);

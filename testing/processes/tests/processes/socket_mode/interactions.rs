@@ -116,19 +116,18 @@ fn a_press_brings_the_stored_value_and_can_replace_its_message() {
 }
 
 #[test]
-fn a_public_answer_follows_its_command_which_shows_once_and_notifies_nobody() {
+fn only_a_public_acknowledgement_shows_its_command_and_that_notifies_nobody() {
     let chat = Chat::start();
     let mut socket = chat.connect();
     chat.ask("run_command", &json!({ "channel": "ops", "name": "deploy", "text": "inconfundivel" }));
     let command = socket.read();
     socket.acknowledge(&command, &json!({ "response_type": "in_channel" }));
     until("the command is shown", PATIENCE, || chat.texts("ops").pop());
-    for answer in
-        [json!({ "response_type": "in_channel" }), json!({ "response_type": "in_channel", "text": "Done" })]
-    {
-        assert_eq!(chat.respond(&command["payload"], &answer), 200);
-    }
-    assert_eq!(chat.texts("ops"), ["\u{2060}@ana `/deploy`", "Done"]);
+    let public = |text: &str| json!({ "response_type": "in_channel", "text": text });
+    assert_eq!(chat.respond(&command["payload"], &public("Done")), 200);
+    chat.ask("run_command", &json!({ "channel": "ops", "name": "deploy", "text": "" }));
+    assert_eq!(chat.respond(&socket.payload(), &public("Anonymous")), 200);
+    assert_eq!(chat.texts("ops"), ["\u{2060}@ana `/deploy`", "Done", "Anonymous"]);
     let shown = chat.ask("messages", &json!({ "channel": "ops" }))["messages"][0].take();
     assert_eq!(
         [&shown["mentions"], &shown["layout"][0]["texts"][0]["mentions"]],
