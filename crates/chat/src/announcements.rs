@@ -14,6 +14,8 @@ use crate::{ChatState, Live, ViewUpdate, apps, channels};
 
 /// While more users have sent `presence`, only those who share a channel hear of a change. The others fetch their lists regularly.
 const MOST_ONLOOKERS: usize = 500;
+/// An import changes thousands of people at once. The first signals of such a burst already make the onlookers fetch all of it.
+const MOST_WAITING: usize = 1000;
 
 impl Live {
     /// Signals the changes of an applied entry that have no record in a conversation. The coordinator calls this.
@@ -172,6 +174,9 @@ impl Live {
 
     /// Publishes a signal to users whom no channel brings it to. Guests must not notice what happens outside their channels.
     fn signal_onlookers(&mut self, chat: &ChatState, signal: &Signal, is_wanted: impl Fn(Index) -> bool) {
+        if self.signals.backlog() > MOST_WAITING {
+            return;
+        }
         let users: Vec<Index> = self.online.seen().take(MOST_ONLOOKERS + 1).collect();
         if users.len() > MOST_ONLOOKERS {
             return;

@@ -20,6 +20,11 @@ impl Signals {
         }
     }
 
+    /// How many signals wait to be published.
+    pub(crate) const fn backlog(&self) -> usize {
+        self.signals.len()
+    }
+
     /// Returns the tips that cannot wait for their turn: until it gets one, a gateway passes on public channels to somebody
     /// who has lost them.
     pub fn take_notices(&mut self) -> Vec<(ConversationTopic, Index)> {

@@ -24,8 +24,8 @@ import { adopt, adoptMarker, counterOf, loadProgress, mergeProgress, newCounters
  * @property {(user: string) => string} nameOf  What to call a person.
  * @property {{subject: string | null, owner: string | null, users: string[], unlisted?: number, isDefault: boolean, posters?: string[]} | null} about
  *   Only a channel for announcements has `posters`. `unlisted` counts the members that `users` lacks.
- * @property {{own: string[], others: string[], departed: string[], here: string[], index: number} | null} may  What the user may do,
- *   as of `index`.
+ * @property {{own: string[], others: string[], departed: string[], here: string[], is_last_member?: boolean, index: number} | null} may
+ *   What the user may do, as of `index`.
  * @property {Journal} journal
  * @property {Feed} feed
  * @property {Map<number, Counter>} threads  By the index of their first message.

@@ -102,3 +102,16 @@ fn people_who_share_no_channel_hear_of_changes_but_guests_do_not() {
         assert_eq!(receivers, expected, "{service}");
     }
 }
+
+#[test]
+fn a_burst_of_changes_is_not_signalled_to_each_onlooker_one_by_one() {
+    let mut chat = team();
+    chat.ask("bia", "presence", json!({})).unwrap();
+    chat.must("ana", "channel", json!({"channel": "obras"}));
+    for _ in 0..5000 {
+        chat.live.announce(&chat.state, chat.accepted.last().unwrap());
+    }
+    let signals = chat.live.signals.take_signals();
+    let count = signals.iter().filter(|(_, signal)| *signal == Signal::TeamChanged).count();
+    assert!((1..=1001).contains(&count), "{count}");
+}
