@@ -156,7 +156,7 @@ for (const chat of CHATS) {
       await ask(ana, 'publish', { channel, message: 'Has @worker150 seen the budget?' });
       await go(bia, `#/c/${channel}`);
       await bia.waitForSelector(message('Has @Rita Far seen'));
-      await useTool(bia, 'search');
+      await useTool(bia, 'search-here');
       await eventually(async () => assert.equal(await bia.inputValue('[name=query]'), 'in:@Ana,@u7731 '));
       await bia.keyboard.type('budget\n');
       await bia.waitForSelector('.hits .words:has-text("Has @Rita Far seen")');
