@@ -19,6 +19,8 @@ export class Company {
 
   #sessions = new Map();
   #count = 0;
+  /** A search leaves out what is written after it, so only the first messages have the word that is searched for. */
+  #word = 'plano';
 
   /** @param {string} address @param {(n: number) => number} random */
   constructor(address, random) {
@@ -76,18 +78,19 @@ export class Company {
     this.group = (await this.ask('bia', 'group', { users: COLLEAGUES })).channel;
     this.thread = (await this.ask('bia', 'publish', { channel: 'geral', message: 'Qual é o plano?' })).index;
     for (const user of COLLEAGUES) await this.#introduce(user);
+    this.#word = 'prazo';
   }
 
   async #create(channel, isPrivate) {
     await this.ask('chefe', 'channel', { channel, private: isPrivate });
     await this.attempt('chefe', 'join', { channel });
     for (const user of MEMBERS[channel]) await this.attempt('chefe', 'invite', { channel, user });
-    await this.ask('chefe', 'publish', { channel, message: `O plano ${++this.#count} é de @dora e @edu, em #obras` });
+    await this.ask('chefe', 'publish', { channel, message: `O ${this.#word} ${++this.#count} é de @dora e @edu, em #obras` });
   }
 
   /** Leaves somebody's name wherever a message can have one. */
   async #introduce(user) {
-    const message = `@bia, o plano ${++this.#count}`;
+    const message = `@bia, o ${this.#word} ${++this.#count}`;
     await this.attempt(user, 'profile', { display_name: `Colega ${this.#count}` });
     for (const [channel, members] of Object.entries(MEMBERS)) {
       if (!members.includes(user)) continue;

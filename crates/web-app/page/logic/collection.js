@@ -96,6 +96,7 @@ export class Collection {
     if (event.event === 'restored') return this.reset();
     // The chat answers again.
     if (event.event === 'unread') this.failure = undefined;
+    if (event.event === 'unread' || event.event === 'team_changed') this.#describeOutside(() => true);
     for (const events of this.#overtaking) events.push(event);
     this.#apply(event);
   }
@@ -158,5 +159,13 @@ export class Collection {
       this.#known.set(message.index, ofMessage(message, { id, reader, asOf }));
       this.#stale.delete(message.index);
     }
+    this.#describeOutside(({ about }) => !about);
+  }
+
+  /** Only members hear of a channel's new name. @param {(channel: import('./store.js').Conversation) => boolean} isWanted */
+  #describeOutside(isWanted) {
+    const { store } = this.client;
+    const conversations = new Set([...this.#known.values()].flatMap((entry) => (entry ? store.get(entry.id) : [])));
+    for (const channel of conversations) if (!channel.joined && isWanted(channel)) this.client.checkAbout(channel.id);
   }
 }
