@@ -20,8 +20,9 @@ export function withMentions(words, { id, text, mentions = [] }, { people, store
   const marked = withDisplayNames(words, mentions.flatMap((user) => people.get(user) ?? []));
   const conversation = store.find(id);
   const signs = text?.match(/[@＠]/g)?.length ?? 0;
+  const isPublic = conversation?.isChannel && (conversation.isPrivate === false || !conversation.joined);
   // The chat records only the mentions of those who may read a message. In a public channel, any other word named nobody.
-  if (!signs || signs > MOST_SIGNS || !conversation || (conversation.isChannel && conversation.isPrivate === false)) return marked;
+  if (!signs || signs > MOST_SIGNS || !conversation || isPublic) return marked;
   /** @param {string} name */
   const accountOf = (name) => (CROWDS.includes(name.toLowerCase()) || text?.includes(`\\@${name}`) ? undefined : people.get(name)?.user);
   return mapNodes(marked, (node) => (typeof node === 'string' ? splitAtAccounts(node, accountOf) : [node]));
