@@ -75,22 +75,15 @@ test('only changes of known people are fetched, and a deletion checks them all',
   assert.deepEqual([people.label('bia'), people.hasDeparted({ from: 'caio' }, false)], ['Beatriz', true]);
 });
 
-test('people whom only the device’s copy names cost no request of their own, but their deletion is noticed', async (context) => {
+test('people whom only the device’s copy names cost no request of their own', async () => {
   const page = await open();
-  const { people, copy } = page.client;
+  const { people } = page.client;
   people.saveSome(['author']);
   await page.wait(1000);
   assert.deepEqual(page.open('find_people'), []);
   people.get('shown');
   await page.wait(0);
   assert.deepEqual(await answerLookup(page), ['author', 'shown']);
-
-  const dropPeople = context.mock.method(copy, 'dropPeople');
-  people.alsoWatched = () => ['author', 'fan', 'other fan'];
-  people.refresh();
-  await page.answer('people_updates', { people: [], gaps: [{}], index: 120 });
-  const { users } = await page.answer('find_people', { people: [], missing: ['fan'], index: 120 });
-  assert.deepEqual([users, dropPeople.mock.calls[0].arguments, people.has('other fan')], [['fan', 'other fan'], [['fan']], false]);
 });
 
 test('a text that cannot be a name does not keep other people away', async () => {

@@ -181,7 +181,7 @@ test('names are offered, and the author learns of a mention that calls nobody', 
 
   await will.routeWebSocket('**/chat', (socket) => socket.connectToServer().onMessage((text) => {
     const event = JSON.parse(text);
-    if (event.event === 'short_about') event.members += 8;
+    if (event.event === 'about') event.members += 8;
     socket.send(JSON.stringify(event));
   }));
   await will.reload();
