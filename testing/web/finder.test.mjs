@@ -99,7 +99,8 @@ test('only a private conversation shows the names of people whom its messages co
   const page = await open([{ user: 'ana' }, { user: 'u7', display_name: 'Zoé Prado' }, { user: 'José Lima', display_name: 'Zé' }]);
   await page.answer('about', { users: ['ana'], private: false });
   page.client.store.get('@bia');
-  const shown = (id, text) => plainText(labelled([text], { id, text }, page.client));
+  const shown = (id, text, mentions) => plainText(labelled([text], { id, text, mentions }, page.client));
   assert.equal(shown('@bia', 'Ask @U7, @josé lima or @u77 at a@u7.'), 'Ask @Zoé Prado, @Zé or @u77 at a@u7.');
   assert.equal(shown('#geral', 'Ask @u7'), 'Ask @u7');
+  assert.equal(shown('@bia', 'Ask @u7', ['(conta apagada)']), 'Ask @u7');
 });

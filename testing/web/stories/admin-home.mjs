@@ -61,6 +61,10 @@ for (const screen of SCREENS) {
     await admin.waitForSelector('dialog [data-creates=token]');
     await inspect(admin, `admin-bot-${screen.locale}`);
 
+    await request(other, [{ service: 'channel', channel: `${channel}-2` }]);
+    await request(other, [{ service: 'hook', channel: `${channel}-2`, name: `${bot}-later` }]);
+    await admin.waitForSelector(`[data-hook="${bot}-later"]`);
+
     await go(admin, `${ADMIN}/pessoas`);
     await admin.click('[data-filter=bots]');
     await admin.waitForSelector(`[data-user="${bot}"]`);

@@ -1,5 +1,6 @@
 /** Shows the people whom a message names by their display names. */
 import { AT_SIGN, CROWDS } from './mentions.js';
+import { isDeleted } from './people.js';
 import { withDisplayNames } from './tree.js';
 
 /** @typedef {import('./entry.js').TextNode} TextNode */
@@ -23,6 +24,8 @@ export function withMentions(words, { id, text, mentions = [] }, { people, store
   const isPublic = conversation?.isChannel && (conversation.isPrivate === false || !conversation.joined);
   // The chat records only the mentions of those who may read a message. In a public channel, any other word named nobody.
   if (!signs || signs > MOST_SIGNS || !conversation || isPublic) return marked;
+  // A newcomer may have the name of the deleted account that a word has called.
+  if (mentions.some(isDeleted)) return marked;
   /** @param {string} name */
   const accountOf = (name) => (CROWDS.includes(name.toLowerCase()) || text?.includes(`\\@${name}`) ? undefined : people.get(name)?.user);
   return mapNodes(marked, (node) => (typeof node === 'string' ? splitAtAccounts(node, accountOf) : [node]));

@@ -26,6 +26,10 @@ class Webhooks extends View {
   #found = new Map();
   #hasBegun = false;
   #isSearching = false;
+  /** Whether the last search reached all channels. A new channel is then searched without a press. */
+  #isComplete = false;
+  /** The index of the newest creation of a webhook that is known. */
+  #created = 0;
   /** @type {import('../../logic/outbox.js').Failure | undefined} */
   #failure;
 
@@ -36,14 +40,15 @@ class Webhooks extends View {
 
   update() {
     const { channels, isPartial } = this.client.directory;
-    if (!this.#hasBegun && channels && !isPartial) this.#search();
+    const isDue = !this.#hasBegun || (this.#isComplete && this.#unsearched().length > 0);
+    if (isDue && channels && !isPartial) this.#search();
     super.update();
   }
 
   render() {
     const add = () => pickChannel(this.client, texts.addHook, (channel) => this.#open(channel));
     const action = button(texts.addHook, add, '', { name: 'add-hook' });
-    const rows = [...this.#found].flatMap(([channel, hooks]) => hooks.map((hook) => this.#drawRow(channel, hook)));
+    const rows = this.#channels().flatMap((channel) => this.#found.get(channel)?.map((hook) => this.#drawRow(channel, hook)) ?? []);
     const list = rowList(rows);
     list.classList.add('ruled');
     return [section({ title: t.tokens.hook.title, hint: texts.hooksHint, action }, rows.length > 0 && list, this.#drawNote(rows.length))];
@@ -66,15 +71,21 @@ class Webhooks extends View {
   }
 
   /** @returns {string[]} */
-  #unsearched() {
+  #channels() {
     const { channels = [] } = this.client.directory;
-    return channels.map(nameOf).filter((channel) => !this.#found.has(channel));
+    return channels.map(nameOf);
+  }
+
+  /** @returns {string[]} */
+  #unsearched() {
+    return this.#channels().filter((channel) => !this.#found.has(channel));
   }
 
   /** @returns {Promise<void>} */
   async #search() {
     this.#hasBegun = true;
     this.#isSearching = true;
+    this.#isComplete = false;
     this.#failure = undefined;
     try {
       for (const channel of this.#unsearched().slice(0, STEP)) {
@@ -86,13 +97,23 @@ class Webhooks extends View {
       this.client.directory.refresh();
     }
     this.#isSearching = false;
+    this.#isComplete = !this.#unsearched().length;
     this.update();
   }
 
-  /** Fetches the listed webhooks again. Their channel may have been renamed or deleted. */
-  #renew() {
-    for (const [channel, hooks] of this.#found) {
-      if (hooks.length) this.#fetch(channel).catch(({ reason }) => reason === 'no_such_channel' && this.#found.delete(channel));
+  /** Fetches the listed webhooks again. The audit trail says which other channels have got one. @returns {Promise<void>} */
+  async #renew() {
+    if (!this.#hasBegun) return;
+    try {
+      /** @type {{events: {index: number, channels?: string[]}[]}} */
+      const { events } = await this.client.connection.ask('audit_trail', { action: 'create_hook' });
+      const changed = new Set(events.filter(({ index }) => index > this.#created).flatMap(({ channels = [] }) => channels));
+      for (const channel of this.#channels()) {
+        if (changed.has(channel) || this.#found.get(channel)?.length) await this.#fetch(channel);
+      }
+      this.#created = events[0]?.index ?? this.#created;
+    } catch {
+      // The list stays as it is until the next renewal.
     }
   }
 
