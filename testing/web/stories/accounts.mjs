@@ -131,7 +131,7 @@ test('the audit trail of a channel is read page by page', LONG, async (context) 
   await admin.fill('[name=channel]', `#${channel}`);
   await admin.keyboard.press('Enter');
   await showsTrail(admin, all.slice(0, 50));
-  await admin.click('papo-audit [name=more]');
+  await admin.click('papo-audit [name=more]:not(.link)');
   await showsTrail(admin, all);
-  await admin.waitForSelector('papo-audit [name=more]', { state: 'hidden' });
+  await admin.waitForSelector('papo-audit [name=more]:not(.link)', { state: 'hidden' });
 });

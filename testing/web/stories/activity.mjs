@@ -214,9 +214,9 @@ test('marking all reaches the calls beyond the first page, and no other message'
   await page.goto('about:blank');
   await ask(mate, 'publish', { channel: 'muitas', message: '@Efigênia the oldest' });
   await publisher(mate, 'muitas')('For nobody');
-  await request(mate, Array.from({ length: 45 }, (_, n) => ({ service: 'message', dst: 'Efigênia', message: `Line ${n}` })));
+  await request(mate, Array.from({ length: 45 }, (_, n) => ({ service: 'message', dst: 'Efigênia', message: `Line ${n}` })), 1);
   await page.goto(address);
-  await page.waitForSelector(item('Line 44'));
+  await page.waitForSelector(item('Line 0'));
   await page.keyboard.press('Shift+Escape');
   await page.waitForSelector('.intro:has-text("caught up")');
   await hasUnread(page, []);

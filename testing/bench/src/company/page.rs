@@ -28,7 +28,7 @@ const TYPED: usize = 3;
 const SECOND: Duration = Duration::from_secs(1);
 /// The conversations of which a device keeps a copy.
 const MOST_COPIED: usize = 20;
-/// The reads of `refreshExtras` in `client.js`. A page skips those that its release lacks.
+/// Reads that `renewals.js` sends at the start. A page skips those that its release lacks.
 const EXTRAS: [&str; 7] = ["custom_emoji", "notices", "team", "handles", "apps", "scheduled", "own_mail"];
 /// Those of them that nothing else repeats after a new connection.
 const AFTER_LOGIN: [&str; 3] = ["custom_emoji", "team", "own_mail"];

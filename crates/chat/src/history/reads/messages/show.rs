@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use papo_protocol::Record;
 use papo_protocol::clock::timestamp;
-use papo_protocol::log::{Entry, Index, Name, NameKind, Text};
+use papo_protocol::log::{Entry, Index, NameKind, Text};
 use papo_protocol::operation::{Field, Operation, SetControls};
 use papo_protocol::query::{ChannelEvent, LastReply, LinkPreview, MessagePage, PAGE_BYTES, PresentMessage};
 
@@ -139,7 +139,7 @@ pub(crate) fn message(
     let mut record = records::record(chat, &stored.entry)?;
     let posted = chat.cluster.context_of(&stored.entry);
     if !posted.is_tracked && stored.mentions().is_some_and(|logged| logged.0.is_empty()) {
-        find_unlogged_mentions(chat, &mut record, find_mentions);
+        find_mentions(&mut record);
     }
     let edit = stored.last_edit.as_ref().and_then(|edit| records::record(chat, edit));
     let (mentions, mentions_all) = match (&edit, record.text()) {
@@ -197,16 +197,6 @@ pub(crate) fn message(
         request_id: record.request_id,
         ..PresentMessage::default()
     })
-}
-
-/// Only the names in the text say whom such a message means. It cannot mean an account that is newer than itself.
-fn find_unlogged_mentions(chat: &ChatState, record: &mut Record, find_mentions: &dyn Fn(&mut Record)) {
-    find_mentions(record);
-    let is_older =
-        |name: &Name| chat.accounts.user_names().find(name).is_some_and(|user| user < record.index);
-    if let Some(extensions) = record.operation.extensions_mut() {
-        extensions.mentions.0.retain(|user| user.name().is_some_and(is_older));
-    }
 }
 
 /// An upper bound for its bytes in a reply.
