@@ -120,16 +120,16 @@ test('a message shows its blocks in their order, keeps what is typed, and sends 
 
 test('dates, numbers and links of an app mean the same to a reader in Brazil', async (context) => {
   const page = await arrive(context, 'Dina Datas', { locale: 'pt-BR', timezoneId: 'America/Sao_Paulo' });
-  await meet('datas', page);
+  await meet('vencimentos', page);
   const owner = await Account.registerWith({ user: 'Dona das Datas', invitation: inviteAdmin() });
   await owner.ask('bot', { name: 'agenda' });
   const { token } = await owner.ask('token', { bot: 'agenda', name: 'dates' });
   const bot = Account.ofToken(token);
-  await bot.ask('join', { channel: 'datas' });
+  await bot.ask('join', { channel: 'vencimentos' });
   await bot.ask('listen', { keep_position: true });
   const price = input('Valor', { type: 'number_input', is_decimal_allowed: true, initial_value: '2.5' }, { dispatch_action: true });
   const blocks = [{ type: 'section', text: mrkdwn('Vence em *<!date^1592222400^{date} às {time}|antes>*.') }, price];
-  const root = await call(token, 'chat.postMessage', { channel: 'datas', blocks });
+  const root = await call(token, 'chat.postMessage', { channel: 'vencimentos', blocks });
   await page.waitForSelector('strong time:text-is("15 de junho de 2020 às 09:00")');
 
   assert.equal(await page.inputValue(control('Valor')), '2,5');
@@ -141,17 +141,17 @@ test('dates, numbers and links of an app mean the same to a reader in Brazil', a
   assert.deepEqual((await take(bot)).values, { Valor: { Valor: ['1.5'] } });
 
   const pathTo = ({ channel: id, ts }) => `archives/${id}/p${ts.replace('.', '')}`;
-  const reply = await call(token, 'chat.postMessage', { channel: 'datas', thread_ts: root.ts, text: 'Pago ontem.' });
+  const reply = await call(token, 'chat.postMessage', { channel: 'vencimentos', thread_ts: root.ts, text: 'Pago ontem.' });
   const text = `<https://papo.slack.com/${pathTo(reply)}|O recibo> em <https://papo.slack.com/archives/${root.channel}|datas>`;
-  await call(token, 'chat.postMessage', { channel: 'datas', text });
+  await call(token, 'chat.postMessage', { channel: 'vencimentos', text });
   await page.waitForSelector('papo-linked:has-text("Pago ontem.")');
   await inspectInBothSizes(page, 'dates');
   const opens = async (path, hash) => {
     await page.goto(`${address}/${path}`);
     await page.waitForFunction((wanted) => new RegExp(wanted).test(location.hash), hash);
   };
-  await opens(`${pathTo(reply)}?thread_ts=${root.ts}`, '^#/c/datas/t/');
-  await opens(`archives/${root.channel}`, '^#/c/datas$');
+  await opens(`${pathTo(reply)}?thread_ts=${root.ts}`, '^#/c/vencimentos/t/');
+  await opens(`archives/${root.channel}`, '^#/c/vencimentos$');
   await opens(pathTo(await call(token, 'chat.postMessage', { channel: '@Dina Datas', text: 'Só para você.' })), '^#/p/agenda$');
 
   const hidden = await call(token, 'conversations.create', { name: 'cofre-das-datas', is_private: true });

@@ -99,6 +99,9 @@ for (const chat of CHATS) {
       await type(' or @nobody\nnext');
       await bia.waitForSelector(message(`Ask @Zuzana Nova and @Ana Beatriz Souza Lima in #room-${chat.channels - 1} or @nobody`));
       await eventually(async () => assert.equal(await bia.inputValue('textarea'), 'next'));
+      // The second word only begins a word of a name, so it is the rest of the sentence.
+      await type(' is #room 1\n');
+      await bia.waitForSelector(message('next is #room 1'));
     });
 
     await context.test('suggestions leave out deactivated people, and mark outsiders', async () => {

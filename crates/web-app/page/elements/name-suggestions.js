@@ -31,13 +31,14 @@ export function suggestPeople({ client, conversation, thread }) {
     const others = outside?.items.map(({ user }) => user) ?? [];
     const names = [...new Set([...listed, ...words.keys(), ...handles.all.map(({ handle }) => handle), ...others])];
     const [firstWord] = begun.split(' ');
+    const isMention = (/** @type {string} */ word) => people.has(word) || words.has(word.toLowerCase()) || !!handles.find(word);
     const suggestions = complete(names, begun.trim(), namesOf).slice(0, MOST_PEOPLE).map((user) => {
       const hint = here.includes(user) ? undefined : words.get(user);
       if (hint) return { text: `@${user} `, label: `@${user}`, image: icon('people'), hint };
       const handle = handles.find(user);
       if (handle) return handleSuggestion(handle);
       // Enter must send "@ana ok", although there is an Ana Maria Okada.
-      const isVague = firstWord !== begun && people.has(firstWord) && new NameQuery(begun).fit(namesOf(user)) > FIT.phrase;
+      const isVague = firstWord !== begun && isMention(firstWord) && new NameQuery(begun).fit(namesOf(user)) > FIT.phrase;
       return { ...personSuggestion(client, user, here.includes(user)), isVague };
     });
     return { suggestions, isPending: [inside, outside].some((found) => found?.state === 'pending') };
@@ -69,7 +70,9 @@ export function suggestChannels({ client }) {
     if (/^\d+$/.test(begun)) return { suggestions: [] };
     const { items, state } = channels.find(begun);
     const titles = complete(items, begun.trim(), ({ channel, title }) => [title, channel]).map(nameOf);
-    const suggestions = titles.map((title) => ({ text: `#${title} `, label: title, image: icon('hash') }));
+    // Enter must send "#dev ok", although there is a #dev-okrs.
+    const isVague = (/** @type {string} */ title) => begun.trim().includes(' ') && new NameQuery(begun).fit([title]) > FIT.phrase;
+    const suggestions = titles.map((title) => ({ text: `#${title} `, label: title, image: icon('hash'), isVague: isVague(title) }));
     return { suggestions, isPending: state === 'pending' };
   });
 }

@@ -2,6 +2,7 @@
 import { button, h, icon } from '../../dom.js';
 import { nameOf } from '../../logic/finder/channels.js';
 import { isolate } from '../../logic/names.js';
+import { throttle } from '../../logic/throttle.js';
 import { openDialog } from '../../parts/dialog.js';
 import { section } from '../../parts/forms.js';
 import { row, rowList } from '../../parts/row.js';
@@ -18,6 +19,8 @@ import { View } from '../view.js';
 
 /** The chat lists webhooks by channel, so each channel costs a request. This many are searched at a time. */
 const STEP = 200;
+/** The time between two renewals, which may take many requests each, in milliseconds. */
+const PAUSE = 5000;
 const texts = t.admin.programs;
 
 /** Lists the webhooks of the channels that the administrator can see. */
@@ -35,7 +38,7 @@ class Webhooks extends View {
 
   build() {
     this.client.directory.loadAll();
-    this.keepCurrent(() => this.#renew());
+    this.keepCurrent(throttle(() => this.#renew(), PAUSE));
   }
 
   update() {
