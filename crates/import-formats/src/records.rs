@@ -156,8 +156,10 @@ impl<'a> Translator<'a> {
         if words.is_empty() {
             return text;
         }
-        let is_kept =
-            |(at, sign): &(usize, &str)| !words.iter().any(|word| text[at + sign.len()..].starts_with(word));
+        let is_kept = |(at, sign): &(usize, &str)| {
+            let mut rests = words.iter().filter_map(|word| text[at + sign.len()..].strip_prefix(word));
+            rests.all(|rest| rest.starts_with(|c: char| c.is_ascii_alphanumeric()))
+        };
         let kept: Vec<_> = text.match_indices(AT_SIGNS).filter(is_kept).map(|(at, _)| at).collect();
         papo_markup::silence(&text, &kept, usize::MAX)
     }

@@ -83,7 +83,9 @@ impl<'a> Directory<'a> {
         let position = self.channels.get(&key)?;
         let is_part = self.longer_names.get(&key).is_some_and(|longer| {
             let text = names::key(text);
-            longer.iter().any(|name| text.contains(&format!("#{name}")))
+            let ends_word =
+                |(at, found): (usize, &str)| !text[at + found.len()..].starts_with(char::is_alphanumeric);
+            longer.iter().any(|name| text.match_indices(&format!("#{name}")).any(ends_word))
         });
         (!is_part).then(|| &self.places[*position])
     }

@@ -33,6 +33,7 @@ fn translated(mut message: Value) -> (String, Vec<String>) {
 fn mentions_go_by_ids() {
     for (text, expected, mentions) in [
         ("`<@U1>`", "`@ANA`", vec!["ANA"]),
+        ("@rui @ruins", "\u{2060}@rui @ruins", vec![]),
         ("<@U1> Lima and @pcosta", "@ANA Lima and @pcosta", vec!["ANA"]),
         ("<@U1>-ish cc/<@U3>/<@U1>'s _<@U1>_", "@ANA -ish cc/ @PCOSTA/@ANA's _@ANA_", vec!["ANA", "PCOSTA"]),
         (

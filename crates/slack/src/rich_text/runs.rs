@@ -117,12 +117,13 @@ pub(super) fn with_signs_as_code<'a>(line: &[Run<'a>]) -> Vec<Run<'a>> {
 
 /// `snake_case`, `Yes!` and addresses have none.
 fn has_loose_sign(word: &str) -> bool {
+    let is_address = word.starts_with("http") && word.contains("://");
     let is_loose = |(at, sign): (usize, &str)| {
         let follows_letter = word[..at].ends_with(char::is_alphanumeric);
         match sign {
             "!" => word == "!",
             "`" => true,
-            _ if word.starts_with("http") && word.contains("://") => false,
+            _ if is_address => false,
             "[" | "]" => true,
             _ => !follows_letter || !word[at + 1..].starts_with(char::is_alphanumeric),
         }

@@ -142,13 +142,13 @@ fn invitations_wait_for_the_right_password_and_let_people_in() {
     assert_ne!(chat.log_in("outra", "invitation", invitation).status, 200);
     chat.assert_fails("invite --mail nova@example.org", "an account has the address");
     chat.assert_fails("invite --mail nova", "has logged in already");
-    chat.assert_fails("invite --mail nova@", "neither a name nor an address");
+    chat.assert_fails("invite --mail nova@", "must be an address such as");
     chat.assert_fails("invite --mail", "needs an address");
 
     chat.call(&nova, "request_email", &json!({"email": "casa@example.org", "password": PASSWORD}));
     chat.call(&nova, "confirm_email", &json!({"invitation": scene.mail_to("casa").code("#email=")}));
     assert_eq!(chat.call(&nova, "own_mail", &json!({}))["email"], "casa@example.org");
-    assert!(scene.mail_to("nova").text.contains(" foi trocado ou removido"));
+    assert!(scene.mail_to("nova").text.contains(" foi trocado por outro"));
 
     let mut workspace = Workspace::of(&["bia", "caio", "dora", "edu"]);
     workspace.person("dora")["deleted"] = true.into();
@@ -200,7 +200,7 @@ mod second_factor {
         };
         assert_eq!(reset("uma senha nova", None).refusal(), (401, "code_required"));
         reset("uma senha nova", Some(&factor.recovery[0])).ok();
-        assert!(scene.mail_to("bia").text.contains("The password was changed"));
+        assert!(scene.mail_to("bia").text.contains("A new password was set"));
         assert_ne!(reset("mais outra senha", Some(&factor.recovery[1])).status, 200);
         assert_eq!(chat.log_in("bia", "code", &factor.recovery[2]).status, 401);
         assert_eq!(chat.gateway.call(&bia, "own_mail", &json!({})).status, 401);

@@ -212,7 +212,7 @@ fn an_invitation_for_the_name_of_a_handle_is_refused_and_the_chat_goes_on() {
     assert_eq!(refused.refusal(), (409, "not_a_person"));
     assert_eq!(refused.body["taken_by"], "handle");
     assert_eq!(refused.body["description"], "This name belongs to a channel, as its handle for mentions.");
-    chat.assert_fails("invite suporte", "the name suporte is taken by a channel, as its handle");
+    chat.assert_fails("invite suporte", "This name belongs to a channel, as its handle");
     chat.call(&ana, "free_handle", &json!({"handle": "suporte"}));
     chat.log_in("suporte", "invitation", &text(&invite().ok()["invitation"])).ok();
     chat.call(&ana, "publish", &json!({"channel": "ajuda", "message": "Tem alguém aí?"}));

@@ -232,6 +232,19 @@ fn filters_name_webhooks_and_deactivated_authors() {
 }
 
 #[test]
+fn a_webhook_hides_no_person_from_a_filter() {
+    let mut chat = team();
+    for (name, channel) in [("me", "geral"), ("caio plano", "geral"), ("Souza", "cofre")] {
+        chat.must("ana", "hook", json!({"name": name, "channel": channel}));
+    }
+    chat.must("caio", "profile", json!({"display_name": "Caio Souza"}));
+    let of_caio = say(&mut chat, "caio", "geral", "plano");
+    for query in ["from:me", "from:@caio plano", "from:souza"] {
+        assert_eq!(hits(&mut chat, "caio", query), [of_caio], "{query}");
+    }
+}
+
+#[test]
 fn a_filter_names_a_group_by_exactly_its_members() {
     let mut chat = team();
     let [small, _] = [json!(["bia", "caio"]), json!(["bia", "caio", "dora"])].map(|users| {

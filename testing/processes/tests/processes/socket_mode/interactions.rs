@@ -126,7 +126,8 @@ fn only_a_public_acknowledgement_shows_its_command_and_that_notifies_nobody() {
     let public = |text: &str| json!({ "response_type": "in_channel", "text": text });
     assert_eq!(chat.respond(&command["payload"], &public("Done")), 200);
     chat.ask("run_command", &json!({ "channel": "ops", "name": "deploy", "text": "" }));
-    assert_eq!(chat.respond(&socket.payload(), &public("Anonymous")), 200);
+    let second = std::iter::repeat_with(|| socket.payload()).find(|payload| payload["command"].is_string());
+    assert_eq!(chat.respond(&second.unwrap(), &public("Anonymous")), 200);
     assert_eq!(chat.texts("ops"), ["\u{2060}@ana `/deploy`", "Done", "Anonymous"]);
     let shown = chat.ask("messages", &json!({ "channel": "ops" }))["messages"][0].take();
     assert_eq!(

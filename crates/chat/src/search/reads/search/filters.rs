@@ -158,8 +158,17 @@ impl Resolver<'_> {
                 // `from:ci-bot` is the account of that name, even if a hook is called `CI bot`.
                 let is_account =
                     |user: &Index| chat.accounts.user_names().key(*user) == filter.value.to_lowercase();
+                let is_exact =
+                    named.people.iter().any(is_account) && (further_terms == 0 || filter.sigil.is_some());
+                let is_reader = further_terms == 0
+                    && named.people == [reader]
+                    && ["me", "eu", "mim"].contains(&&*filter.value.to_lowercase());
+                let is_hidden =
+                    || chat.channels.hooks_seen_by(reader).iter().all(|hook| !hooks.contains(hook));
                 let is_person = further_terms < named.further_terms
-                    || further_terms == 0 && named.people.iter().any(is_account);
+                    || is_exact
+                    || is_reader
+                    || further_terms == named.further_terms && !named.people.is_empty() && is_hidden();
                 (!is_person).then_some((Condition::From(hooks), further_terms))
             }
             Key::In if filter.value.contains(unlisted::BETWEEN_MEMBERS) => {
