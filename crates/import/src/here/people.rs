@@ -78,7 +78,7 @@ impl User {
             ConflictKey::FullMembership => self.is_guest = Some(!is_granted),
             ConflictKey::Activation => self.is_deactivated = Some(!is_granted),
             ConflictKey::Email => {
-                self.email = decision.value.as_deref().map(|it| address::repair(it).to_ascii_lowercase())
+                self.email = decision.value.as_deref().map(|it| address::repair(it).to_ascii_lowercase());
             }
             ConflictKey::Traces => self.erased_traces = decision.value.clone().unwrap_or_default(),
             ConflictKey::Claims => self.claimed_traces = decision.value.clone().unwrap_or_default(),

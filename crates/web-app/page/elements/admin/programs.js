@@ -108,8 +108,8 @@ class Webhooks extends View {
   async #renew() {
     if (!this.#hasBegun) return;
     try {
-      /** @type {{events: {index: number, channels?: string[]}[]}} */
-      const { events } = await this.client.connection.ask('audit_trail', { action: 'create_hook' });
+      /** @type {{index: number, channels?: string[]}[]} */
+      const events = (await this.client.connection.ask('audit_trail', { action: 'create_hook' })).events;
       const changed = new Set(events.filter(({ index }) => index > this.#created).flatMap(({ channels = [] }) => channels));
       for (const channel of this.#channels()) {
         if (changed.has(channel) || this.#found.get(channel)?.length) await this.#fetch(channel);
