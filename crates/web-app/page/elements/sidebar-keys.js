@@ -1,7 +1,7 @@
 /** The keys that move through the list of conversations. */
 import { neighbour } from '../logic/sections.js';
 import { go } from '../navigation.js';
-import { ACTIVITY, listOfAddress, UNREADS } from '../route.js';
+import { listOfAddress, UNREADS } from '../route.js';
 
 /** @type {Record<string, 1 | -1 | undefined>} */
 const STEPS = { ArrowUp: -1, ArrowDown: 1 };
@@ -14,8 +14,9 @@ const STEPS = { ArrowUp: -1, ArrowDown: 1 };
 export function pressShortcut(event, client, rows) {
   const { key, altKey, shiftKey } = event;
   const step = altKey && STEPS[key];
-  // Activity and the list of unread messages have their own ways to mark all, which spare what they do not list.
-  const marksAll = key === 'Escape' && shiftKey && !altKey && ![ACTIVITY, UNREADS].includes(listOfAddress() ?? '');
+  // Activity and the list of unread messages have their own ways to mark all, which spare what they do not list. The address does
+  // not show that Activity is the start page.
+  const marksAll = key === 'Escape' && shiftKey && !altKey && listOfAddress() !== UNREADS && !document.querySelector('papo-activity');
   if ((!step && !marksAll) || event.ctrlKey || event.metaKey || document.querySelector('dialog[open]')) return;
   event.preventDefault();
   event.stopPropagation();
