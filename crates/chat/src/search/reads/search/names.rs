@@ -9,7 +9,7 @@ use crate::search::syntax::{Filter, Key, Term};
 use crate::{ChatState, channels};
 
 /// How many words after a filter may belong to its name.
-const MAX_FURTHER_TERMS: usize = 5;
+pub(super) const MAX_FURTHER_TERMS: usize = 5;
 
 /// What one filter names: people or channels, ascending.
 #[derive(Default)]

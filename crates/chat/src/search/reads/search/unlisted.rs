@@ -4,11 +4,10 @@ use std::collections::BTreeSet;
 
 use papo_protocol::log::Index;
 
+use super::names::MAX_FURTHER_TERMS;
 use crate::ChatState;
 use crate::search::syntax::folded;
 
-/// How many words after a filter may belong to the name of a hook.
-const MAX_FURTHER_TERMS: usize = 5;
 /// What stands between the members of a group, as in `in:@ana,@bia`.
 pub(super) const BETWEEN_MEMBERS: &str = ",@";
 
