@@ -21,14 +21,17 @@ use papo_replica::replica as generic;
 
 use crate::ChatState;
 use crate::channels::recent_tips;
+use crate::repair::Condition;
 
 pub use self::actions::Output;
 pub use self::recovery::Recovery;
 pub use self::snapshot::{Snapshot, UnusableSnapshot};
 pub use self::state_machine::Chat;
+pub use papo_replica::repair::{Scrub, Sweep};
 pub use papo_replica::replica::{
-    Ack, Availability, FETCH_BYTES, FETCH_ENTRIES, HardState, Heartbeat, Hello, PeerStatus, RequestLimits,
-    RequestToken, Role, Settings, Status, StepDownReason, Timing, VoteGranted, WriteId,
+    Ack, Availability, CopiesRequest, DamageStatus, FETCH_BYTES, FETCH_ENTRIES, HardState, Heartbeat, Hello,
+    PeerStatus, RequestLimits, RequestToken, Role, Settings, Status, StepDownReason, Timing, VoteGranted,
+    WriteId,
 };
 
 /// An event for [`Replica::handle`].
@@ -48,6 +51,9 @@ pub type Message = papo_protocol::codec::Message;
 
 /// New entries and the commit index.
 pub type Batch = generic::Batch<Entry>;
+
+/// Copies of entries for a damaged servidor.
+pub type Copies = generic::Copies<Entry>;
 
 /// Clients' writes on their way to the coordinator.
 pub type Submission = generic::Submission<WriteRequest>;
@@ -90,6 +96,10 @@ impl Replica {
         fn has_taken_over() -> bool;
         fn waiting() -> usize;
         fn recent_entry(index: Index) -> Option<&Entry>;
+        fn stored_end() -> Index;
+        fn has_hole() -> bool;
+        fn condition_of(index: Index) -> Option<Condition>;
+        fn damage(now: Now) -> DamageStatus;
         fn drained() -> bool;
         fn has_unapplied() -> bool;
         fn would_campaign_against(rank: u64) -> bool;
@@ -135,6 +145,7 @@ impl Replica {
             Generic::Broadcast(message) => Output::Broadcast(message),
             Generic::Persist { id, write } => Output::Persist { id, write },
             Generic::ReadLog { read, from, count } => Output::ReadLog { read, from, count },
+            Generic::ExamineLog { read, range } => Output::ExamineLog { read, range },
             Generic::Answer { token, answer } => Output::Answer { token, answer },
             Generic::Applied(results) => Output::UpdateViews {
                 updates: results.into_iter().filter_map(|result| result.view_update).collect(),

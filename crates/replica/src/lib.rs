@@ -12,11 +12,13 @@
 //! | [`log`] | which entries are in memory, which can still be dropped, and what is written to disk |
 //! | [`voters`] | who the voters are at each position of the log |
 //! | [`clock`] | three kinds of time as three types: monotonic, wall and Lamport; Cristian's algorithm; the agreed time |
+//! | [`repair`] | when the stored log is checked, and when a bad copy is tried again |
 //! | [`replica`] | how one servidor takes part: electing, appending, committing, catching up, transferring leadership |
 
 pub mod clock;
 mod digest;
 pub mod log;
+pub mod repair;
 pub mod replica;
 mod state_machine;
 pub mod voters;

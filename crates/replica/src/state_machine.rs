@@ -32,6 +32,9 @@ pub trait StateMachine: Clone + Debug + Eq {
     /// What only the coordinator's driver gets for it. After a change of the coordinator it may be repeated or lost.
     type Publication: Clone + Debug;
 
+    /// The first cluster version whose builds give copies of entries to a damaged servidor. Earlier ones are not asked.
+    const LENDS_COPIES_SINCE: u32 = 0;
+
     /// Applies the next committed entry.
     ///
     /// The result must depend on the log alone. A write may be in the log more than once, and must take effect only the

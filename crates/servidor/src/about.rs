@@ -32,6 +32,8 @@ pub struct About {
     pub is_disk_full: bool,
     /// The files of which it has no good copy.
     pub files: papo_protocol::wire::reply::FileHealth,
+    /// The damage to its log.
+    pub log: papo_protocol::wire::reply::LogHealth,
     /// Whether the path of its data folder no longer leads to its log.
     pub is_folder_gone: bool,
     /// Whether it started with an empty log, because its data was set aside.

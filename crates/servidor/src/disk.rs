@@ -12,7 +12,7 @@ use std::thread;
 use std::time::Duration;
 
 use papo_service::{Health, Pulse, Shutdown};
-use papo_store::{DiskUsage, PROBE, disk_usage};
+use papo_store::{DiskUsage, PROBE, StopRequest, disk_usage};
 
 use crate::probes::STUCK_DISK;
 
@@ -90,6 +90,10 @@ fn watch(data: &Path, measured: &Measured, pulse: &Pulse, shutdown: &Shutdown) {
         }
         for _ in 0..MEASUREMENTS {
             measured.measure(data);
+            if StopRequest::is_made(data) && !shutdown.is_requested() {
+                tracing::info!("stopping, so that the data can be set aside");
+                shutdown.request();
+            }
             if shutdown.wait_at_most(MEASURE) {
                 return;
             }

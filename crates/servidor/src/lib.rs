@@ -19,6 +19,7 @@
 //! | `storage`, `bucket` | the limits and the room for files, and files in S3 |
 //! | `replay`, `snapshots` | starting without reading the whole log |
 //! | `rewrites` | taking turns to free the room of erased texts |
+//! | `log_health`, `damage_history` | what operators learn of damage to the log |
 //! | `registration` | registering with the referencia |
 //! | `about`, `probes`, `metrics`, `notices`, `catch_up` | the status, health checks, metrics, log lines and progress |
 //! | `bugs` | what a panic costs in a request, and in an entry |
@@ -32,9 +33,11 @@ mod calls;
 mod catch_up;
 mod codec;
 mod cut;
+mod damage_history;
 mod disk;
 mod indexing;
 mod links;
+mod log_health;
 mod lookup;
 mod mails;
 pub mod metrics;

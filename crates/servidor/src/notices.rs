@@ -92,6 +92,8 @@ impl Notices {
             ),
             // The servidor ends, and says why.
             Notice::HistoryDiffers(..) => {}
+            // The checks of the log tell these.
+            Notice::Mended { .. } | Notice::EntryLost(_) | Notice::TextLost(_) => {}
             Notice::AlreadyFounded(id) => {
                 if self.is_due("already founded") {
                     tracing::info!(

@@ -7,7 +7,7 @@ use papo_protocol::clock::Now;
 use papo_protocol::log::Index;
 use papo_protocol::voters::ServerId;
 use papo_service::{EntryAdvice, Failure, Health};
-use papo_store::{OpenError, Store, StoreEvent, StoreThreads};
+use papo_store::{OpenError, ReadError, Store, StoreEvent, StoreThreads};
 use papo_transport::Waker;
 
 use crate::bugs;
@@ -25,6 +25,8 @@ pub(crate) struct Recovered {
     pub(crate) snapshot: Index,
     /// Whether the log is empty because an earlier one was set aside.
     pub(crate) was_set_aside: bool,
+    /// If the log was salvaged, how many entries it lacks at its end.
+    pub(crate) cut_off: Option<u64>,
 }
 
 /// Opens the data directory, checks and replays the log, and starts the threads of the store, which send their events to `events`.
@@ -42,7 +44,7 @@ pub(crate) fn recover(
         let aside = papo_store::set_aside(data).map_err(Failure::disk)?;
         tracing::warn!(to = %aside.display(), "log.db is missing: the rest of its data was set aside");
     }
-    let store = Store::open(data).map_err(disk_failure)?;
+    let store = Store::open_or_salvage(data).map_err(disk_failure)?;
     let settings = Settings {
         name: name.to_owned(),
         founders: genesis.to_vec(),
@@ -54,7 +56,9 @@ pub(crate) fn recover(
     let mut hard_state =
         HardState { disk: store.disk(), vote: store.vote().clone(), committed: store.committed() };
     let (new, indexed, peers) = (store.is_new(), store.indexed(), store.peers().to_vec());
-    let (disk, committed, last) = (hard_state.disk, hard_state.committed, store.last().index);
+    let (end, damage, cluster) = (store.last(), store.damage().clone(), store.cluster());
+    let (disk, committed, last) = (hard_state.disk, hard_state.committed, end.index);
+    let cut_off = store.was_salvaged().then(|| damage.owed.index.saturating_sub(last));
     tracing::info!(%disk, new, last, committed, "disk opened");
     let had_earlier_log = papo_store::had_earlier_log(data);
     let was_set_aside = last == 0 && had_earlier_log;
@@ -72,22 +76,35 @@ pub(crate) fn recover(
 
     let log = store.reader().map_err(Failure::disk)?;
     let advice = bugs::advise(store.reader().map_err(Failure::disk)?, data);
+    let (sender, woken) = (events.clone(), waker.clone());
     let store = store
         .start(move |event| {
             // The receiver outlives the store.
-            if events.send(event).is_ok() {
-                waker.wake();
+            if sender.send(event).is_ok() {
+                woken.wake();
             }
         })
         .map_err(disk_failure)?;
 
-    let mut recovery = Recovery::new(settings, hard_state).applying_within(bugs::applying);
-    let snapshot = restore_snapshot(&mut recovery, &store, &log, indexed)?;
-    replay(&mut recovery, &store, &log, (snapshot, indexed), &mut Replay::new(health.clone(), last))?;
-    store.snapshots.check_log(snapshot);
+    let mut recovery =
+        Recovery::new(settings, hard_state).remembering(damage, cluster).applying_within(bugs::applying);
+    let snapshot = match restore_snapshot(&mut recovery, &store, &log, indexed) {
+        Err(ReadError::Corrupt { .. }) if !store.snapshot_folder().has_state() => {
+            drop((log, advice, store));
+            return recover(name, data, genesis, now, events, waker, health);
+        }
+        restored => restored.map_err(Failure::disk)?,
+    };
+    replay(&mut recovery, &store, &log, (snapshot, indexed, end), &mut Replay::new(health.clone(), last))?;
     let replica = recovery.finish(now());
+    if let Some(entries) = replica.damage(now()).waits_for {
+        tracing::warn!(
+            entry = entries.start(),
+            "the log is damaged: this servidor serves again once it has got that entry from the others"
+        );
+    }
     refuse_disk_of_another(&replica.status(now()))?;
-    Ok(Recovered { replica, advice, store, peers, snapshot, was_set_aside })
+    Ok(Recovered { replica, advice, store, peers, snapshot, was_set_aside, cut_off })
 }
 
 /// A voter is a name with its disk. Under another name the disk has no vote, so a few swapped disks could silence the chat.

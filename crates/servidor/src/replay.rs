@@ -1,10 +1,8 @@
 //! Rebuilds the state in memory: from the snapshot if that is usable, and from the entries after it.
 
-use std::sync::Arc;
-
 use papo_chat::ViewUpdate;
 use papo_chat::replica::Recovery;
-use papo_protocol::log::{ErasableData, Index};
+use papo_protocol::log::{ErasableData, Index, Position};
 use papo_service::Failure;
 use papo_store::{LogReader, ReadError, StoreThreads};
 
@@ -15,15 +13,17 @@ const INDEX_BATCH: usize = 4096;
 /// How many erasures are repeated at once, for the same reason.
 const ERASE_BATCH: usize = 32_768;
 /// How many entries are read at once. The log cannot be erased while it is read.
-const STEP: usize = 1024;
+const STEP: Index = 1024;
+const STEP_BYTES: usize = 1 << 20;
 
 /// Starts from the snapshot, and returns its last entry; 0 if the whole log must be replayed. The views are complete up to `indexed`.
+/// An error is damage to the file, which the store has not looked for because there was a snapshot.
 pub(crate) fn restore_snapshot(
     recovery: &mut Recovery,
     store: &StoreThreads,
     log: &LogReader,
     indexed: Index,
-) -> Result<Index, Failure> {
+) -> Result<Index, ReadError> {
     let folder = store.snapshot_folder();
     if !folder.has_state() {
         return Ok(0);
@@ -36,35 +36,36 @@ pub(crate) fn restore_snapshot(
         Err(reason) => {
             tracing::warn!(%reason, "the snapshot is not used: replaying the whole log");
             folder.discard();
-            log.check_structure().map_err(Failure::disk)?;
-            Ok(0)
+            log.check_structure().map(|()| 0)
         }
     }
 }
 
-/// Replays the entries after `after`. Repeats their erasures, which a crash may have interrupted, and indexes those after `indexed`.
+/// Replays the entries after `after`, as far as none is damaged. Repeats their erasures, which a crash may have interrupted, and indexes
+/// those after `indexed`.
 pub(crate) fn replay(
     recovery: &mut Recovery,
     store: &StoreThreads,
     log: &LogReader,
-    (after, indexed): (Index, Index),
+    (after, indexed, end): (Index, Index, Position),
     progress: &mut Replay,
 ) -> Result<(), Failure> {
     let (mut updates, mut erased): (Vec<ViewUpdate>, Vec<ErasableData>) = Default::default();
     let (mut last, mut applied, mut weight) = (after, after, 0);
     loop {
-        let read = log.scan_some(last + 1, STEP, |entry| {
-            progress.reached(entry.index);
-            let Some(result) = recovery.replay(Arc::new(entry)) else { return };
+        let found = log.examine(last + 1..=end.index.min(last + STEP), STEP_BYTES).map_err(Failure::disk)?;
+        for stored in found.entries.into_iter().filter(|stored| stored.is_whole) {
+            progress.reached(stored.index());
+            let Some(result) = recovery.replay(stored.entry) else { continue };
             applied = result.index;
             erased.extend(result.erasures());
             if let Some(update) = result.view_update.filter(|_| applied > indexed) {
                 weight += 1 + update.erases.len();
                 updates.push(update);
             }
-        });
-        let is_done = read.as_ref().is_ok_and(|read| read.index < last + STEP as Index);
-        last = read.map_err(Failure::disk)?.index;
+        }
+        last = *found.range.end();
+        let is_done = last == end.index;
         if is_done || erased.len() >= ERASE_BATCH {
             store.secure_log(&std::mem::take(&mut erased)).map_err(Failure::disk)?;
         }
@@ -77,6 +78,10 @@ pub(crate) fn replay(
             store.views.settle();
         }
     }
-    let whole = |index| Ok::<_, ReadError>(log.read(index, 1, 0)?.pop().expect("it was just replayed"));
+    recovery.end_at(end);
+    let whole = |index| match log.read(index, 1, 0) {
+        Err(ReadError::DamagedEntry { .. }) => Ok(None),
+        read => read.map(|mut entries| entries.pop()),
+    };
     recovery.load_bytes(whole).map_err(Failure::disk)
 }

@@ -9,6 +9,7 @@
 mod answers;
 mod audit;
 mod budget;
+mod damage;
 mod devices;
 mod direct;
 mod files;
@@ -96,6 +97,8 @@ struct Pending<B> {
     steps: u32,
     /// The last applied entry when its read from the disk was planned.
     planned_at: Index,
+    /// When a read for it first met damage.
+    met_damage: Option<Instant>,
     /// While its preliminary write is on its way: whether it goes on afterwards.
     after_preliminary: Option<Result<(), papo_protocol::Refusal>>,
     /// The preliminary writes that it has waited for.
@@ -113,6 +116,7 @@ impl<B> Pending<B> {
             outcome: None,
             steps: 0,
             planned_at: 0,
+            met_damage: None,
             after_preliminary: None,
             preliminaries: Vec::new(),
         }
@@ -125,6 +129,7 @@ pub struct ClientRequests<B> {
     series: series::Waiting<B>,
     devices: devices::Devices<B>,
     transfers: files::Transfers,
+    held_reads: Vec<damage::HeldRead>,
     searches: Queue<Lookup>,
     /// Passwords that wait to be hashed or checked.
     passwords: Queue<Hashing>,
@@ -160,6 +165,7 @@ impl<B> ClientRequests<B> {
             series: series::Waiting::new(),
             devices: devices::Devices::new(),
             transfers: files::Transfers::default(),
+            held_reads: Vec::new(),
             searches: Queue::new(reads::SEARCHES_AT_A_TIME, reads::SEARCHES_WAITING),
             passwords: Queue::new(passwords::AT_A_TIME, passwords::WAITING),
             registration,

@@ -5,6 +5,7 @@
 
 mod hasher;
 mod intake;
+mod log_checks;
 mod log_pages;
 mod mending;
 mod outputs;
@@ -27,6 +28,7 @@ use papo_store::{DiskErrorKind, DiskUsage, ReaderThread, StoreEvent, StoreThread
 use papo_transport::{HostPort, Net, Resolver, SocketId};
 
 use self::hasher::Hasher;
+use self::log_checks::LogChecks;
 use self::mending::Mending;
 use crate::brokers::Brokers;
 use crate::bucket::Bucket;
@@ -72,6 +74,7 @@ pub(crate) struct Server<N> {
     durable: Option<WriteId>,
     reader: ReaderThread,
     mending: Mending,
+    log_checks: LogChecks,
     writer: Writer,
     rewrites: Rewrites,
     links: Links,
@@ -143,10 +146,13 @@ impl<N: Net> Server<N> {
         let waker = net.waker();
         let bucket = Bucket::start(&settings.bucket, waker.clone())?;
         let (events, store_events) = mpsc::channel();
-        let Recovered { replica, advice, store, peers, snapshot, was_set_aside } =
+        let Recovered { replica, advice, store, peers, snapshot, was_set_aside, cut_off } =
             recover(name, data, &settings.genesis, || clocks.now(), events, waker.clone(), &boot.health)?;
 
         let StoreThreads { views, snapshots, reader, chunks, writer, .. } = store;
+        let bookmarks = (&chunks, replica.me().disk);
+        let log_checks =
+            LogChecks::new(clocks.now().instant, bookmarks, cut_off, !settings.no_log_check, &boot.metrics);
         let mending = Mending::new(chunks, &replica.status(clocks.now()), bucket.as_ref());
         let replication_port = settings.replication_port.unwrap_or(settings.port + 1);
         let links = Links::bind(
@@ -194,6 +200,7 @@ impl<N: Net> Server<N> {
             durable: None,
             reader,
             mending,
+            log_checks,
             writer,
             rewrites: Rewrites::new(&boot.metrics),
             links,
@@ -288,6 +295,7 @@ impl<N: Net> Server<N> {
         self.take_messages(ready);
         self.take_done();
         self.take_changes();
+        self.turn_log_checks();
         self.links.cut.refresh();
         let now = self.clocks.now();
         if let Some(slept) = self.sleeps.take(now) {
@@ -328,7 +336,8 @@ impl<N: Net> Server<N> {
     fn patience(&self) -> Duration {
         let now = self.clocks.now().instant;
         let core = self.replica.deadline().min(self.requests.workers.retention.next_step());
-        let core = self.requests.next_chunk_at().map_or(core, |chunk| chunk.min(core)).duration_since(now);
+        let steps = [self.requests.next_chunk_at(), self.log_checks.deadline()];
+        let core = steps.into_iter().flatten().fold(core, Ord::min).duration_since(now);
         let others = self.brokers.deadline().min(self.registration.deadline()).min(self.next_review);
         let some = [self.indexing.deadline(), self.links.newcomers_deadline(), self.proxies.deadline()];
         let others = some.into_iter().flatten().fold(others, Instant::min).min(self.rewrites.deadline());
@@ -365,6 +374,7 @@ impl<N: Net> Server<N> {
                     tracing::info!("the data folder is back");
                     self.folder_gone(false);
                 }
+                StoreEvent::Damaged { index, error } => self.found_damage(index..=index, error),
                 StoreEvent::Failed { error, kind } => return Err(disk_failed(&error, kind, &self.data)),
             }
         }
@@ -413,6 +423,7 @@ impl<N: Net> Server<N> {
         self.links.review(&mut self.net);
         self.asked_through.retain(|socket| self.brokers.owns(*socket));
         let status = self.replica.status(self.clocks.now());
+        self.review_log(&status);
         self.review_mending(&status);
         let catch_up = self.probes.review(&status);
         self.metrics.show_catch_up(catch_up);
@@ -434,8 +445,11 @@ impl<N: Net> Server<N> {
         self.mails.show_waiting(mail::waiting_mails(chat));
         self.metrics.rehearsal.set(i64::from(chat.cluster.is_rehearsal()));
         self.metrics.show_request_ids(chat.request_ids(), self.requests.request_id_threshold(chat));
-        let indexed = self.indexing.keep_search_index(self.replica.chat().cluster.cluster_version());
-        self.metrics.search_indexed.set(int(indexed));
+        // The erasures beyond a hole have yet to be repeated.
+        if !self.replica.has_hole() {
+            let indexed = self.indexing.keep_search_index(self.replica.chat().cluster.cluster_version());
+            self.metrics.search_indexed.set(int(indexed));
+        }
         self.rewrites.update_metrics(&self.writer);
         self.metrics.disk_owes(self.probes.backlog());
         self.metrics.brokers.set(int(self.brokers.alive()));
@@ -490,6 +504,11 @@ fn disk_failed(error: &str, kind: DiskErrorKind, data: &Path) -> Failure {
     if kind == DiskErrorKind::NewerCluster {
         return Failure::disk(format!(
             "{error}. Keep the disk, and run the release that the other servidores run"
+        ));
+    }
+    if kind == DiskErrorKind::Corrupt {
+        return Failure::disk(format!(
+            "{error}. The log is damaged where it must be written: the next start repairs it"
         ));
     }
     Failure::disk(format!(

@@ -86,6 +86,9 @@ pub(crate) struct Servidor {
     /// Date messages by the clock at once after it jumps ahead by up to four days, as in a virtual machine on a laptop that has slept
     #[arg(long)]
     pub(crate) follow_clock_jumps: bool,
+    /// Turns the slow check of the log off, so that the benchmark can measure its cost
+    #[arg(long, hide = true)]
+    pub(crate) no_log_check: bool,
     /// Take a snapshot after at least this many entries; a start replays only what came after it
     #[arg(long, value_name = "NUMBER", default_value_t = 4096, value_parser = clap::value_parser!(u32).range(1..))]
     pub(crate) snapshot_entries: u32,

@@ -1,15 +1,22 @@
 //! Moving a servidor's data out of its way, and back.
 
-use std::fs::{self, File};
-use std::io;
+use std::fs::{self, File, Permissions, TryLockError};
+use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+use std::{io, thread};
 
 use crate::directory::{DataDir, LOG, MARK, beside, with_companions};
-use crate::error::SetAsideError;
+use crate::error::{OpenError, SetAsideError};
 use crate::stopped::StoppedLog;
 
 /// The time follows it, so the folders sort by their age.
 pub(crate) const PREFIX: &str = "aside-";
+/// The file of a [`StopRequest`].
+const STOP: &str = "stop";
+/// Much shorter than a supervisor waits before it starts a servidor again.
+const CLAIM_PAUSE: Duration = Duration::from_millis(10);
 
 /// Moves the databases and files of a data directory into a new subdirectory, named by the time, and returns its path. A servidor that starts on the
 /// directory afterwards has a new disk. The files keep their names, so that SQLite can still open them.
@@ -17,21 +24,89 @@ pub(crate) const PREFIX: &str = "aside-";
 /// # Errors
 /// If a servidor is using the directory, if there is nothing to move, or if a file cannot be moved.
 pub fn set_aside(dir: impl AsRef<Path>) -> Result<PathBuf, SetAsideError> {
-    let dir = dir.as_ref();
-    if !dir.is_dir() {
-        return Err(SetAsideError::Nothing { dir: dir.to_path_buf() });
+    ClaimedDisk::take(dir.as_ref(), Duration::ZERO)?.set_aside()
+}
+
+/// A data directory in which no servidor can start until this is dropped.
+#[derive(Debug)]
+pub struct ClaimedDisk {
+    dir: PathBuf,
+    data: Arc<DataDir>,
+}
+
+impl ClaimedDisk {
+    /// Locks a directory. A servidor that runs there is asked to stop, and is given `patience` for that.
+    ///
+    /// # Errors
+    /// If the directory does not exist, or stays in use.
+    pub fn take(dir: &Path, patience: Duration) -> Result<Self, SetAsideError> {
+        if !dir.is_dir() {
+            return Err(SetAsideError::Nothing { dir: dir.to_path_buf() });
+        }
+        let deadline = Instant::now() + patience;
+        let mut request = None;
+        loop {
+            match DataDir::claim(dir) {
+                Err(OpenError::AlreadyInUse { .. }) if Instant::now() < deadline => {}
+                claimed => return Ok(Self { dir: dir.to_owned(), data: claimed? }),
+            }
+            if request.is_none() {
+                request =
+                    Some(StopRequest::make(dir).map_err(|error| OpenError::io(&dir.join(STOP), error))?);
+            }
+            thread::sleep(CLAIM_PAUSE);
+        }
     }
-    let data = DataDir::claim(dir)?;
-    data.discard_log_copy()?;
-    let files = contents(&data, dir);
-    if files.is_empty() {
-        return Err(SetAsideError::Nothing { dir: dir.to_path_buf() });
+
+    /// Does what [`set_aside`] describes.
+    ///
+    /// # Errors
+    /// If there is nothing to move, or if a file cannot be moved.
+    pub fn set_aside(self) -> Result<PathBuf, SetAsideError> {
+        let Self { dir, data } = self;
+        data.discard_log_copy()?;
+        let files = contents(&data, &dir);
+        if files.is_empty() {
+            return Err(SetAsideError::Nothing { dir });
+        }
+        let aside = dir.join(format!("{PREFIX}{}", jiff::Timestamp::now().strftime("%Y%m%dT%H%M%S%.6fZ")));
+        fs::create_dir(&aside).map_err(failed(&aside))?;
+        move_into(&aside, files.iter())?;
+        data.sync().map_err(failed(&dir))?;
+        Ok(aside)
     }
-    let aside = dir.join(format!("{PREFIX}{}", jiff::Timestamp::now().strftime("%Y%m%dT%H%M%S%.6fZ")));
-    fs::create_dir(&aside).map_err(failed(&aside))?;
-    move_into(&aside, files.iter())?;
-    data.sync().map_err(failed(dir))?;
-    Ok(aside)
+}
+
+/// Asks the servidor in a directory to stop, also from another container. It counts only while its file is locked, so a command that
+/// was killed stops nobody.
+#[derive(Debug)]
+pub struct StopRequest {
+    path: PathBuf,
+    _lock: File,
+}
+
+impl StopRequest {
+    /// Whether somebody is waiting for the servidor in this directory to stop.
+    pub fn is_made(dir: &Path) -> bool {
+        File::open(dir.join(STOP))
+            .is_ok_and(|file| matches!(file.try_lock_shared(), Err(TryLockError::WouldBlock)))
+    }
+
+    fn make(dir: &Path) -> io::Result<Self> {
+        let path = dir.join(STOP);
+        let file = File::create(&path)?;
+        // The command may run as root, and the servidor must open the file.
+        file.set_permissions(Permissions::from_mode(0o644))?;
+        file.lock()?;
+        Ok(Self { path, _lock: file })
+    }
+}
+
+impl Drop for StopRequest {
+    fn drop(&mut self) {
+        // Without its lock, the file does no harm.
+        let _ = fs::remove_file(&self.path);
+    }
 }
 
 /// Undoes the last [`set_aside`] of a log with entries, and returns the folder that held it. An empty log gives way.
@@ -99,7 +174,7 @@ fn aside_folders(dir: &Path) -> impl Iterator<Item = PathBuf> {
 fn contents(data: &DataDir, folder: &Path) -> Vec<PathBuf> {
     let mut parts = Vec::new();
     parts.extend(with_companions(&data.log()));
-    parts.extend([data.mark(), data.chunks().0]);
+    parts.extend([data.mark(), data.note(), crate::DAMAGED.into(), data.chunks().0]);
     parts.extend(with_companions(&data.views()));
     parts.extend([data.search(), data.snapshot().0]);
     parts

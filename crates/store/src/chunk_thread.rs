@@ -12,6 +12,7 @@ use papo_chat::repair::{Finding, Task};
 use papo_protocol::log::{Blob, Index};
 use rustix::io::Errno;
 
+use crate::directory::beside;
 use crate::disk_error::DiskError;
 use crate::error::ReadError;
 use crate::event::Reporter;
@@ -21,6 +22,15 @@ use crate::log::LogReader;
 pub(crate) const BOOKMARK: &str = "checked";
 /// The time between two tries to remove the files that the disk has refused to.
 const ERASE_AGAIN: Duration = Duration::from_secs(2);
+
+/// What a bookmark is for.
+#[derive(Clone, Copy, Debug)]
+pub enum Checked {
+    /// The chunks.
+    Files,
+    /// The entries.
+    Log,
+}
 
 /// The result of a [`Task`].
 #[derive(PartialEq, Eq)]
@@ -40,7 +50,7 @@ impl std::fmt::Debug for Examined {
 
 enum Job {
     Examine(Index, Task, Box<dyn FnOnce(Examined) + Send>),
-    SaveBookmark(Vec<u8>),
+    SaveBookmark(PathBuf, Vec<u8>),
 }
 
 /// Sends jobs to the thread. Dropping it completes them.
@@ -57,7 +67,7 @@ impl ChunkThread {
         let (queue, jobs) = channel();
         let bookmark = log.path().with_file_name(BOOKMARK);
         let unerased = Arc::new(AtomicU64::new(0));
-        let (path, counted) = (bookmark.clone(), Arc::clone(&unerased));
+        let counted = Arc::clone(&unerased);
         let thread = std::thread::Builder::new().name("store-chunks".to_owned()).spawn(move || {
             let mut next_erasure = Instant::now();
             loop {
@@ -68,9 +78,9 @@ impl ChunkThread {
                             Examined::OnDisk(Finding::Unknown, None)
                         }));
                     }
-                    Ok(Job::SaveBookmark(bytes)) => {
+                    Ok(Job::SaveBookmark(path, bytes)) => {
                         if let Some(Err(error)) = log.dir().while_present(|| replace(&path, &bytes)) {
-                            tracing::debug!(%error, "the next start will check the files from an earlier point");
+                            tracing::debug!(%error, "the next start will check from an earlier point");
                         }
                     }
                     Err(RecvTimeoutError::Timeout) => {}
@@ -91,13 +101,20 @@ impl ChunkThread {
     }
 
     /// Reads what was last saved. After a power cut that may be anything.
-    pub fn bookmark(&self) -> Option<Vec<u8>> {
-        fs::read(&self.bookmark).ok()
+    pub fn bookmark(&self, of: Checked) -> Option<Vec<u8>> {
+        fs::read(self.bookmark_path(of)).ok()
     }
 
     /// Saves where the checks stand.
-    pub fn save_bookmark(&self, bytes: Vec<u8>) {
-        self.submit(Job::SaveBookmark(bytes));
+    pub fn save_bookmark(&self, of: Checked, bytes: Vec<u8>) {
+        self.submit(Job::SaveBookmark(self.bookmark_path(of), bytes));
+    }
+
+    fn bookmark_path(&self, of: Checked) -> PathBuf {
+        match of {
+            Checked::Files => self.bookmark.clone(),
+            Checked::Log => beside(&self.bookmark, "-log"),
+        }
     }
 
     /// How many files of erased chunks the disk refuses to remove.

@@ -5,14 +5,16 @@ use std::fs::{self, File, OpenOptions};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use std::sync::atomic::AtomicBool;
 
-use papo_protocol::log::Position;
+use papo_protocol::log::{ErasableData, Position};
 use papo_service::restrict_existing;
 use parking_lot::{Mutex, RwLock};
 use rustix::fs::{FlockOperation, Mode, OFlags, flock, openat, statvfs};
 
 use crate::aside;
 use crate::chunk_thread::BOOKMARK;
+use crate::damaged::DAMAGED;
 use crate::error::OpenError;
 use crate::log::{Chunks, ReadConnections, copy};
 use crate::presence::LogFiles;
@@ -22,9 +24,12 @@ pub(crate) const LOCK: &str = "lock";
 pub(crate) const LOG: &str = "log.db";
 /// Earlier releases delete this folder when they start, so a rollback leaves no copy whose texts nothing would erase.
 const LOG_COPY: &str = "converting/rewritten.db";
+const SALVAGED_LOG: &str = "converting/salvaged.db";
 const CONVERTING: &str = "converting";
-const VIEWS: &str = "views.db";
+pub(crate) const VIEWS: &str = "views.db";
 pub(crate) const MARK: &str = "log.mark";
+/// The file that repeats what the servidor has promised.
+pub const NOTE: &str = "log.note";
 pub(crate) const FILES: &str = "files";
 const SEARCH: &str = "search";
 const SNAPSHOT: &str = "snapshot";
@@ -45,6 +50,10 @@ pub(crate) struct DataDir {
     pub(crate) open_log: RwLock<Option<LogFiles>>,
     /// The erased chunks whose files the disk has refused to remove. Locked while such a file is removed or replaced.
     pub(crate) unerased_chunks: Mutex<BTreeSet<Position>>,
+    /// The erasures whose rows could not be reached. The writer tries them again.
+    pub(crate) unerased_texts: Mutex<BTreeSet<ErasableData>>,
+    /// Whether a write has met a damaged page, which only a rewrite of the log gets rid of.
+    pub(crate) has_damaged_page: AtomicBool,
     folder: File,
     _lock: File,
 }
@@ -66,6 +75,8 @@ impl DataDir {
                 readers: ReadConnections::default(),
                 open_log: RwLock::default(),
                 unerased_chunks: Mutex::default(),
+                unerased_texts: Mutex::default(),
+                has_damaged_page: AtomicBool::new(false),
                 folder: File::open(path).map_err(|error| OpenError::io(path, error))?,
                 _lock: lock,
             })),
@@ -105,10 +116,19 @@ impl DataDir {
         self.path.join(LOG_COPY)
     }
 
+    /// Where a complete copy of a damaged log waits to replace it.
+    pub(crate) fn salvaged_log(&self) -> PathBuf {
+        self.path.join(SALVAGED_LOG)
+    }
+
     /// Deletes what an interrupted rewrite of the log has left.
     pub(crate) fn discard_log_copy(&self) -> Result<(), OpenError> {
-        let path = self.log_copy();
-        copy::discard(&path).map_err(|error| OpenError::io(&path, error))
+        let discard = |path: &PathBuf| copy::discard(path).map_err(|error| OpenError::io(path, error));
+        [self.log_copy(), self.salvaged_log()].iter().try_for_each(discard)
+    }
+
+    pub(crate) fn note(&self) -> PathBuf {
+        self.path.join(NOTE)
     }
 
     pub(crate) fn views(&self) -> PathBuf {
@@ -134,6 +154,12 @@ impl DataDir {
     /// Makes creations, renames and deletions in the directory survive a crash.
     pub(crate) fn sync(&self) -> io::Result<()> {
         self.folder.sync_all()
+    }
+
+    /// The same for a subfolder, and the file in it.
+    pub(crate) fn sync_folder_of(&self, file: &Path) -> io::Result<()> {
+        File::open(file.parent().unwrap_or(&self.path))?.sync_all()?;
+        self.sync()
     }
 }
 
@@ -234,7 +260,7 @@ pub fn has_entries(dir: &Path) -> bool {
 pub fn restrict_data(dir: &Path) {
     // The chunks' folder may be a link or a mount point, where the walk through the directory stops.
     restrict_existing(&dir.join(FILES), |name| name.parse::<u64>().is_ok());
-    let names = [LOCK, FILES, SEARCH, SNAPSHOT, CONVERTING, PROBE];
+    let names = [LOCK, FILES, SEARCH, SNAPSHOT, CONVERTING, PROBE, NOTE, DAMAGED];
     let prefixes = [LOG, MARK, VIEWS, BOOKMARK, aside::PREFIX, "original-"];
     restrict_existing(dir, |name| names.contains(&name) || prefixes.iter().any(|it| name.starts_with(it)));
 }

@@ -3,6 +3,7 @@
 use std::{fmt, io};
 
 use papo_protocol::CLUSTER_VERSION;
+use papo_protocol::log::Index;
 use rusqlite::{ErrorCode, ffi};
 
 use crate::error::DiskErrorKind;
@@ -16,6 +17,8 @@ pub(crate) enum DiskError {
     Io(io::Error),
     /// One of our checks found it.
     Damaged(String),
+    /// This entry of the log is damaged or missing, and another servidor may have it.
+    DamagedEntry(Index, String),
     /// An entry needs this cluster version, which this build does not support.
     NewerCluster(u32),
 }
@@ -34,12 +37,22 @@ impl DiskError {
         Self::Damaged(detail.into())
     }
 
+    /// Blames the entry at `index` for damage that was met while reading it.
+    pub(crate) fn of_entry(self, index: Index) -> Self {
+        match self {
+            Self::Sqlite(_) | Self::Damaged(_) if self.is_corrupt() => {
+                Self::DamagedEntry(index, self.to_string())
+            }
+            other => other,
+        }
+    }
+
     pub(crate) fn severity(&self) -> Severity {
         match self {
             Self::Sqlite(error) => sqlite_severity(error),
             Self::Io(error) => io_severity(error),
             Self::NewerCluster(_) => Severity::Fatal(DiskErrorKind::NewerCluster),
-            Self::Damaged(_) => Severity::Fatal(DiskErrorKind::Corrupt),
+            Self::Damaged(_) | Self::DamagedEntry(..) => Severity::Fatal(DiskErrorKind::Corrupt),
         }
     }
 
@@ -99,6 +112,7 @@ impl fmt::Display for DiskError {
                 "the cluster has version {version}, and this program supports versions up to {CLUSTER_VERSION}"
             ),
             Self::Damaged(detail) => f.write_str(detail),
+            Self::DamagedEntry(index, detail) => write!(f, "entry {index} cannot be read ({detail})"),
         }
     }
 }

@@ -3,6 +3,8 @@
 use std::io;
 use std::path::{Path, PathBuf};
 
+use papo_protocol::log::Index;
+
 use crate::disk_error::{DiskError, Severity};
 
 /// Why a data directory could not be opened. Its files are unchanged in every case.
@@ -80,8 +82,8 @@ impl OpenError {
 /// Says what to do about a data directory that cannot be used. One servidor cannot know what the others have.
 pub fn damage_advice(dir: &Path) -> String {
     format!(
-        "Keep this data, because it may be the last copy. Only if people can still write without this servidor, run \
-         `papo disk set-aside --data {}` and start again: this servidor then copies the log from the others. Otherwise rescue or restore \
+        "Keep this data, because it may be the last copy. If the others have everything, \
+         `papo disk set-aside --data {}` lets this servidor copy the log from them. Otherwise rescue or restore \
          the chat (docs/troubleshooting.md#replace-a-disk)",
         dir.display()
     )
@@ -116,6 +118,17 @@ pub enum ReadError {
         /// What was found.
         detail: String,
     },
+    /// An entry of the log is damaged or missing. A store that was started has reported
+    /// [`StoreEvent::Damaged`](crate::StoreEvent::Damaged), and the read can be repeated once the entry is repaired.
+    #[error("{} is damaged: {detail}", path.display())]
+    DamagedEntry {
+        /// The log.
+        path: PathBuf,
+        /// The entry.
+        index: Index,
+        /// What was found.
+        detail: String,
+    },
     /// The bytes of one chunk are lost or damaged. Everything else can still be read.
     #[error("{0}")]
     Chunk(String),
@@ -130,6 +143,9 @@ pub enum ReadError {
         /// What was reported.
         detail: String,
     },
+    /// The views were damaged, and are being rebuilt. Ask another servidor, or try again later.
+    #[error("the views are being rebuilt")]
+    Rebuilding,
     /// The read has met a bug, as it would on any servidor. The store is unharmed.
     #[error("a read has met a bug")]
     Bug,
@@ -142,6 +158,9 @@ impl ReadError {
     pub(crate) fn new(path: &Path, error: &DiskError) -> Self {
         let path = path.to_path_buf();
         let detail = error.to_string();
+        if let &DiskError::DamagedEntry(index, _) = error {
+            return Self::DamagedEntry { path, index, detail };
+        }
         match error.severity() {
             Severity::Full => Self::Full,
             Severity::Fatal(DiskErrorKind::Corrupt) => Self::Corrupt { path, detail },

@@ -3,6 +3,8 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
+use papo_protocol::log::Index;
+
 use crate::disk_error::{DiskError, Severity};
 use crate::error::{DiskErrorKind, ReadError};
 
@@ -30,6 +32,14 @@ pub enum StoreEvent {
     },
     /// The path leads to the open log again.
     FolderBack,
+    /// A read or an erasure has met a damaged entry. The store goes on, and takes a good copy as a
+    /// [repair](papo_protocol::log::DiskWrite::Repair).
+    Damaged {
+        /// The entry.
+        index: Index,
+        /// What was found, for the log.
+        error: String,
+    },
     /// The store has stopped for good: the process must end (exit code 74). Reported at most once.
     Failed {
         /// The error, for the log.
@@ -61,9 +71,11 @@ impl Reporter {
         (self.on_event)(event);
     }
 
-    /// Reports a failure of the file at `path`, unless one was reported before. A full disk is not a failure.
+    /// Reports a failure of the file at `path`, unless one was reported before. A full disk or a damaged entry is no failure.
     pub(crate) fn fail(&self, path: &Path, error: &DiskError) {
-        if let Severity::Fatal(kind) = error.severity() {
+        if let DiskError::DamagedEntry(..) = error {
+            self.fail_read(&ReadError::new(path, error));
+        } else if let Severity::Fatal(kind) = error.severity() {
             self.fail_once(format!("{}: {error}", path.display()), kind);
         }
     }
@@ -72,12 +84,19 @@ impl Reporter {
     pub(crate) fn fail_read(&self, error: &ReadError) {
         match error {
             ReadError::Corrupt { .. } => self.fail_once(error.to_string(), DiskErrorKind::Corrupt),
+            &ReadError::DamagedEntry { index, .. } => {
+                self.tell(StoreEvent::Damaged { index, error: error.to_string() });
+            }
             ReadError::Io { .. } => self.fail_once(error.to_string(), DiskErrorKind::Io),
-            ReadError::Chunk(_) | ReadError::Full | ReadError::Bug | ReadError::Stopped => {}
+            ReadError::Chunk(_)
+            | ReadError::Full
+            | ReadError::Rebuilding
+            | ReadError::Bug
+            | ReadError::Stopped => {}
         }
     }
 
-    fn fail_once(&self, error: String, kind: DiskErrorKind) {
+    pub(crate) fn fail_once(&self, error: String, kind: DiskErrorKind) {
         if !self.failed.swap(true, Ordering::AcqRel) {
             self.tell(StoreEvent::Failed { error, kind });
         }

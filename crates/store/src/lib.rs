@@ -14,23 +14,24 @@
 //! each message three times as expensive.
 //!
 //! **Damage is detected, and never repaired by guessing.** Every row has a checksum of its content, its index and its epoch. The log must
-//! have no gap. It must not end before the point that a third, tiny file (`log.mark`) records as durable. If a check fails, the result is
-//! [`OpenError::Corrupt`] or [`ReadError::Corrupt`], and the files stay as they are until an operator calls for [`set_aside`]. The file
-//! `lock` keeps a second process out.
+//! not end before the point that two tiny files (`log.mark` and `log.note`) record as durable. An entry that is damaged or missing is a
+//! [`ReadError::DamagedEntry`], until the writer gets a good copy. If the file itself is damaged, [`Store::open`] refuses it, and
+//! [`Store::open_or_salvage`] copies what can be read. The file `lock` keeps a second process out.
 //!
-//! A servidor starts with [`Store::open`], then [`LogReader::scan`] to rebuild its state in memory, then [`Store::start`]. Then it indexes
+//! A servidor starts with [`Store::open_or_salvage`], then [`LogReader::examine`] to rebuild its state in memory, then [`Store::start`]. Then it indexes
 //! the entries after [`Store::indexed`] into the views. A rescue reads a [`StoppedLog`] into a [`ScratchLog`] instead.
 //!
 //! # What is not done
 //!
 //! * No entry leaves the log, because it is the history. Only the room of erased texts is freed ([`Writer::rewrite_for`]).
-//! * A damaged log is not repaired from other servidores. A new disk copies the whole log instead.
+//! * Rows are read only through SQLite. A damaged page of its tree hides all rows below it.
 //! * A disk that acknowledges an fsync and then loses the data is noticed only if `log.mark` survived.
 //! * Files that were set aside keep texts that are erased later, until somebody deletes the files.
 
 mod aside;
 mod checkpoint;
 mod chunk_thread;
+mod damaged;
 mod directory;
 mod disk_error;
 mod error;
@@ -38,6 +39,7 @@ mod event;
 mod log;
 mod mark;
 mod meta;
+mod note;
 mod presence;
 mod reader_thread;
 mod rewrite;
@@ -51,10 +53,13 @@ mod store;
 mod views;
 mod writer;
 
-pub use aside::{had_earlier_log, has_lost_log, may_have_entries, put_back, set_aside};
-pub use chunk_thread::{ChunkThread, Examined};
+pub use aside::{
+    ClaimedDisk, StopRequest, had_earlier_log, has_lost_log, may_have_entries, put_back, set_aside,
+};
+pub use chunk_thread::{Checked, ChunkThread, Examined};
+pub use damaged::DAMAGED;
 pub use directory::{
-    DiskUsage, PROBE, RESTORING, disk_usage, has_entries, refuse_unfinished_restore, restrict_data,
+    DiskUsage, NOTE, PROBE, RESTORING, disk_usage, has_entries, refuse_unfinished_restore, restrict_data,
 };
 pub use error::{DiskErrorKind, OpenError, ReadError, SetAsideError, damage_advice};
 pub use event::StoreEvent;

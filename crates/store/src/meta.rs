@@ -11,7 +11,7 @@ pub(crate) const TABLE: &str = "CREATE TABLE meta (key TEXT PRIMARY KEY, value B
 
 /// The key of a value of type `T`.
 pub(crate) struct Key<T> {
-    name: &'static str,
+    pub(crate) name: &'static str,
     holds: std::marker::PhantomData<fn() -> T>,
 }
 

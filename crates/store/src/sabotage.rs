@@ -39,8 +39,10 @@ pub(crate) fn forget(dir: &DataDir) -> Result<(), OpenError> {
         return Ok(());
     }
     tracing::warn!(lost = found.last.index - GENESIS, "sabotage: the log is deleted");
+    // It would reveal the loss too.
+    drop(std::fs::remove_file(dir.note()));
     let forgotten = connection.transaction().map_err(Into::into).and_then(|transaction| {
-        words::truncate(&transaction, GENESIS)?;
+        words::truncate(&transaction, GENESIS, words::NEIGHBOURS)?;
         // Keeps the latest stamp, or the mark would reveal the loss.
         meta::put(&transaction, &values::STAMP, &found.stamp)?;
         Ok(transaction.commit()?)

@@ -9,7 +9,7 @@ use rusqlite::config::DbConfig;
 use rusqlite::{Connection, OpenFlags};
 
 use crate::checkpoint::USUAL_WAL_BYTES;
-use crate::directory::{beside, with_companions};
+use crate::directory::{VIEWS, beside, with_companions};
 use crate::disk_error::DiskError;
 
 /// How long a statement waits for another connection. Only opening and recovering can block each other: each file has one writer, and in
@@ -121,6 +121,15 @@ pub(crate) fn open_untouched(path: &Path) -> Result<Connection, DiskError> {
     // SQLite would create a missing WAL, and delete that of an empty database. It ignores the WAL of an immutable one.
     let mode =
         if has_bytes(path) && has_bytes(&beside(path, "-wal")) { "vfs=unix-none" } else { "immutable=1" };
+    open_in_mode(path, mode)
+}
+
+/// Like [`open_untouched`], but ignores the WAL.
+pub(crate) fn open_without_wal(path: &Path) -> Result<Connection, DiskError> {
+    open_in_mode(path, "immutable=1")
+}
+
+fn open_in_mode(path: &Path, mode: &str) -> Result<Connection, DiskError> {
     let escaped: String =
         path.as_os_str().as_encoded_bytes().iter().map(|byte| format!("%{byte:02x}")).collect();
     let flags = OpenFlags::SQLITE_OPEN_READ_ONLY | OpenFlags::SQLITE_OPEN_URI;
@@ -170,7 +179,12 @@ pub(crate) fn size(connection: &Connection) -> Result<u64, DiskError> {
 
 fn open(path: &Path, flags: OpenFlags) -> Result<Connection, DiskError> {
     // Rust's borrow rules keep each connection on one thread at a time, so SQLite's own mutexes would be wasted work.
-    let connection = Connection::open_with_flags(path, flags | OpenFlags::SQLITE_OPEN_NO_MUTEX)?;
+    let flags = flags | OpenFlags::SQLITE_OPEN_NO_MUTEX;
+    let connection = if path.ends_with(VIEWS) {
+        crate::views::vfs::open(path, flags)?
+    } else {
+        Connection::open_with_flags(path, flags)?
+    };
     connection.busy_timeout(BUSY)?;
     connection.set_prepared_statement_cache_capacity(STATEMENTS);
     // Before a statement changes many rows, SQLite saves the old ones. By default it does that in a file outside the data directory, which

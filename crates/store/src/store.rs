@@ -1,8 +1,10 @@
 use std::path::Path;
 use std::sync::Arc;
+use std::sync::atomic::Ordering::Relaxed;
 
-use papo_protocol::log::{ErasableData, Index, Position, Vote};
+use papo_protocol::log::{ClusterId, DamageRecord, ErasableData, Index, Position, Vote};
 use papo_protocol::voters::DiskId;
+use rusqlite::Connection;
 
 use crate::checkpoint::Checkpoints;
 use crate::chunk_thread::ChunkThread;
@@ -10,7 +12,7 @@ use crate::directory::DataDir;
 use crate::disk_error::DiskError;
 use crate::error::{OpenError, ReadError};
 use crate::event::{Reporter, StoreEvent};
-use crate::log::{self, LogReader, OpenLog, words};
+use crate::log::{self, LogReader, OpenLog, salvage, words};
 use crate::presence::LogFiles;
 use crate::reader_thread::ReaderThread;
 use crate::snapshot::{SnapshotFolder, SnapshotThread, Snapshots};
@@ -24,6 +26,7 @@ pub struct Store {
     log: OpenLog,
     views: OpenedViews,
     dir: Arc<DataDir>,
+    was_salvaged: bool,
 }
 
 /// The threads of an open store. Dropping it completes everything submitted, and closes the files.
@@ -62,12 +65,7 @@ impl StoreThreads {
     pub fn secure_log(&self, erased: &[ErasableData]) -> Result<(), OpenError> {
         let path = self.dir.log();
         let secured = sqlite::open_writable(&path, Durability::Synced).and_then(|mut connection| {
-            let transaction = connection.transaction()?;
-            let mut chunks = Vec::new();
-            for what in erased {
-                chunks.extend(words::erase(&transaction, *what)?.chunk);
-            }
-            transaction.commit()?;
+            let chunks = self.erase(&mut connection, erased)?;
             sqlite::secure(&connection, &path)?;
             // The previous process may have ended just after it had replaced the file.
             self.dir.sync()?;
@@ -81,7 +79,40 @@ removed => removed?,
 }
             Ok(self.dir.erase_chunks(&chunks)?)
         });
-        secured.map_err(|error| OpenError::new(&path, &error))
+        // The next start then checks the whole file, and salvages it.
+        secured
+            .inspect_err(|error| {
+                if error.is_corrupt() {
+                    self.dir.snapshot().discard()
+                }
+            })
+            .map_err(|error| OpenError::new(&path, &error))
+    }
+
+    /// Returns the chunks whose files must go. What is on a damaged page is left to the writer.
+    fn erase(
+        &self,
+        connection: &mut Connection,
+        erased: &[ErasableData],
+    ) -> Result<Vec<Position>, DiskError> {
+        let mut hindered = self.dir.unerased_texts.lock().clone();
+        'transaction: loop {
+            let transaction = connection.transaction()?;
+            let mut chunks = Vec::new();
+            for what in erased {
+                match (!hindered.contains(what)).then(|| words::erase(&transaction, *what)) {
+                    Some(Err(error)) if error.is_corrupt() => {
+                        hindered.insert(*what);
+                        continue 'transaction;
+                    }
+                    erasure => chunks.extend(erasure.transpose()?.and_then(|erasure| erasure.chunk)),
+                }
+            }
+            transaction.commit()?;
+            self.dir.has_damaged_page.fetch_or(!hindered.is_empty(), Relaxed);
+            self.dir.unerased_texts.lock().extend(hindered);
+            return Ok(chunks);
+        }
     }
 }
 
@@ -95,7 +126,31 @@ impl Store {
     /// # Errors
     /// See [`OpenError`]. Existing files are not changed, except that an unfinished copy of the log is deleted.
     pub fn open(dir: impl AsRef<Path>) -> Result<Self, OpenError> {
+        Self::open_claimed(DataDir::claim(dir.as_ref())?)
+    }
+
+    /// Like [`Store::open`], but a log whose file is damaged is replaced by a copy of what can be read. That may have holes, and may
+    /// [owe](DamageRecord::owed) its end.
+    ///
+    /// # Errors
+    /// See [`OpenError`]. A file that SQLite cannot recognise as a log is refused, and is not changed.
+    pub fn open_or_salvage(dir: impl AsRef<Path>) -> Result<Self, OpenError> {
         let dir = DataDir::claim(dir.as_ref())?;
+        let explain = |error| OpenError::new(&dir.log(), &error);
+        salvage::finish(&dir).map_err(explain)?;
+        match Self::open_claimed(Arc::clone(&dir)) {
+            Err(OpenError::Corrupt { path, detail }) if dir.log().exists() => {
+                tracing::warn!(path = %path.display(), detail, "the log is damaged: copying what can be read");
+                if !salvage::salvage(&dir).map_err(explain)? {
+                    return Err(OpenError::Corrupt { path, detail });
+                }
+                Ok(Self { was_salvaged: true, ..Self::open_claimed(Arc::clone(&dir))? })
+            }
+            opened => opened,
+        }
+    }
+
+    fn open_claimed(dir: Arc<DataDir>) -> Result<Self, OpenError> {
         dir.discard_log_copy()?;
         #[cfg(feature = "sabotage")]
         crate::sabotage::forget(&dir)?;
@@ -104,12 +159,17 @@ impl Store {
             Some(LogFiles::at(&dir.log()).map_err(|error| OpenError::io(&dir.log(), error))?);
         let reader = LogReader::open(&dir).map_err(|error| OpenError::new(&dir.log(), &error))?;
         let views = views::open(&dir, &reader)?;
-        Ok(Self { log, views, dir })
+        Ok(Self { log, views, dir, was_salvaged: false })
     }
 
     /// Whether the log has just been created.
     pub fn is_new(&self) -> bool {
         self.log.is_new
+    }
+
+    /// Whether its file was damaged, and has just been replaced.
+    pub const fn was_salvaged(&self) -> bool {
+        self.was_salvaged
     }
 
     /// The identity of the disk.
@@ -125,6 +185,16 @@ impl Store {
     /// The last position of the log; the default for an empty one.
     pub fn last(&self) -> Position {
         self.log.found.last
+    }
+
+    /// What the replica has noted of damage, and the end that a salvage has left out.
+    pub fn damage(&self) -> &DamageRecord {
+        &self.log.found.damage
+    }
+
+    /// The cluster of the log, if its first entry or the note shows that.
+    pub fn cluster(&self) -> Option<ClusterId> {
+        self.log.found.cluster
     }
 
     /// The last known names and addresses of the other servidores.
@@ -163,23 +233,19 @@ impl Store {
     }
 
     fn start_threads(self, reporter: Reporter) -> Result<StoreThreads, DiskError> {
-        let Self { log, views, dir } = self;
+        let Self { log, views, dir, .. } = self;
         let checkpoints = Checkpoints::start(&dir.log(), Durability::Synced, reporter.clone())?;
         let (remover, committed) =
             (Remover::start(Arc::clone(&dir), reporter.clone())?, log.found.stamp.committed);
         let snapshots = Snapshots::start(SnapshotThread {
             dir: Arc::clone(&dir),
-            log: LogReader::open(&dir)?,
             removals: remover.removals.clone(),
             reporter: reporter.clone(),
         })?;
-        let writer = WriterThread::new(log, Arc::clone(&dir), checkpoints, remover, reporter.clone());
+        let writer = WriterThread::new(log, Arc::clone(&dir), checkpoints, remover, reporter.clone())?;
         let writer = Writer::start(writer)?;
 
-        let checkpoints = Checkpoints::start(&dir.views(), Durability::Ordered, reporter.clone())?;
-        let joined = LogReader::open(&dir)?;
-        let views = ViewsThread::new(views, dir.views(), joined, checkpoints, reporter.clone());
-        let views = Views::start(views)?;
+        let views = Views::start(ViewsThread::new(views, LogReader::open(&dir)?, reporter.clone())?)?;
 
         let chunks = ChunkThread::start(LogReader::open_with_cache(&dir, Some(256))?, reporter.clone())?;
         let reader = ReaderThread::start(LogReader::open(&dir)?, reporter)?;

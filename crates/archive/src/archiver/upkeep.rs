@@ -123,21 +123,23 @@ impl Archiver {
         Ok(())
     }
 
-    /// Takes the entries from the archive if it has them, because the chat lacks what was deleted since.
+    /// Takes the entries from the archive if it has them, because the chat lacks what was deleted or lost since.
     fn repair(&mut self, source: &mut dyn Source, bad: PieceRef) -> Result<(), Error> {
         let fetched = fetch(source, bad.first - 1, bad.last, usize::MAX)?;
-        let Some(end) = fetched.end.filter(|end| end.index == bad.last) else {
+        if fetched.end.is_none_or(|end| end.index != bad.last) {
             return Err(Error::Chat(format!("the servidor lacks entry {}", bad.last)));
-        };
+        }
         let mut piece = fetched.piece;
         let before = LastEntry { index: bad.first - 1, epoch: 0, fingerprint: piece.previous };
         let mut reader = Reader::after(&self.archive, before, vec![bad]);
         let mut entries = Vec::new();
-        let mut is_whole = false;
-        while let Ok(Some(entry)) = or_damage(reader.next())? {
-            encode_entry(&entry, &mut entries);
-            is_whole = entry.index == end.index && entry.fingerprint() == end.fingerprint;
+        let mut rest = &piece.entries[..];
+        while let Ok(Some(archived)) = or_damage(reader.next())? {
+            let Some(served) = take_entry(&mut rest)? else { break };
+            let is_same = archived.fingerprint() == served.fingerprint();
+            encode_entry(if is_same { &archived } else { &served }, &mut entries);
         }
+        entries.extend_from_slice(rest);
         if reader.failed.is_empty() {
             // The piece only seemed lost, as during an outage. A restore needs the listing to be right, too.
             let is_listed = PieceRef::unlisted(&[bad], &self.archive.list_pieces()?).is_empty();
@@ -145,7 +147,7 @@ impl Archiver {
                 || io::Error::other(format!("the listing of the destination lacks {}", bad.name())).into();
             return is_listed.then_some(()).ok_or_else(unlisted);
         }
-        let has_more_texts = is_whole && entries != piece.entries;
+        let has_more_texts = entries != piece.entries;
         if has_more_texts {
             piece.entries = entries;
         }

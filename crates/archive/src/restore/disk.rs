@@ -93,6 +93,7 @@ impl Disk {
                 StoreEvent::Durable { up_to, .. } => self.durable = up_to,
                 StoreEvent::Stalled { error }
                 | StoreEvent::FolderGone { error }
+                | StoreEvent::Damaged { error, .. }
                 | StoreEvent::Failed { error, .. } => {
                     return Err(failed(error));
                 }

@@ -7,8 +7,8 @@ use papo_protocol::clock::Instant;
 use papo_protocol::log::Blob;
 use papo_protocol::voters::ServerName;
 
-use super::Repairer;
 use super::events::Purpose;
+use super::{MOST_REPAIRS, Repairer};
 use crate::ChunkId;
 use crate::repair::{Answer, Condition, Context, Finding, Message, Notice, Outcome, Output, Task};
 
@@ -45,13 +45,13 @@ impl Repairer {
     }
 
     pub(super) fn begin_attempt(&mut self, context: &Context<'_>, chunk: ChunkId) {
-        self.troubles.set_due(chunk, None);
+        self.troubles.begin_attempt(chunk);
         if self.attempts.contains_key(&chunk) {
             return;
         }
         if chunk.entry > context.chat.last_applied() {
             // Until it is committed, the others may have another entry at its index.
-            return self.troubles.postpone(context, chunk, Condition::Mending);
+            return self.postpone(context, chunk, Condition::Mending);
         }
         if !context.chat.files.has_chunk(chunk) {
             return self.drop_attempt(chunk);
@@ -68,7 +68,7 @@ impl Repairer {
         let Some(Attempt { number, step }) = self.attempts.get_mut(&chunk) else { return };
         match (&*step, finding) {
             (Step::Storing, Finding::Good(bytes)) => {
-                self.troubles.note_repair(context.now, chunk);
+                self.note_repair(context.now, chunk);
                 self.outputs.push_back(Output::Notice(chunk, Notice::Mended));
                 if let Some(check) = &mut self.check {
                     check.note_mended(chunk.file);
@@ -77,7 +77,7 @@ impl Repairer {
             }
             (Step::Storing, finding) => {
                 if finding == Finding::Bad {
-                    self.troubles.note_repair(context.now, chunk);
+                    self.note_repair(context.now, chunk);
                 }
                 self.fail(context, chunk, Condition::Unmended);
             }
@@ -102,6 +102,7 @@ impl Repairer {
         if !context.chat.files.has_chunk(chunk) {
             return self.drop_attempt(chunk);
         }
+        let is_given_up = self.repairs.get(&chunk).is_some_and(|(count, _)| *count >= MOST_REPAIRS);
         let Some(attempt) = self.attempts.get_mut(&chunk) else { return };
         let number = attempt.number;
         match (&mut attempt.step, answer) {
@@ -109,7 +110,7 @@ impl Repairer {
             (Step::Asking { .. }, Answer::Has) if context.chat.files.is_in_bucket(chunk.file) => {
                 self.fail(context, chunk, Condition::Unmended);
             }
-            (Step::Asking { .. }, Answer::Has) if !self.troubles.may_repair(chunk) => {
+            (Step::Asking { .. }, Answer::Has) if is_given_up => {
                 self.fail(context, chunk, Condition::GivenUp);
             }
             (Step::Asking { .. }, Answer::Has) => {
@@ -181,7 +182,7 @@ impl Repairer {
         if self.troubles.condition(chunk) != Some(condition) {
             self.outputs.extend(notice.map(|notice| Output::Notice(chunk, notice)));
         }
-        self.troubles.postpone(context, chunk, condition);
+        self.postpone(context, chunk, condition);
         self.end_attempt(chunk, outcome);
     }
 

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use papo_protocol::FileId;
 use papo_protocol::wire::files::CheckProgress;
+use papo_replica::repair::Troubles;
 
 use super::events::Purpose;
-use super::troubles::Troubles;
 use crate::repair::{Job, Task};
 use crate::{ChatState, ChunkId};
 
@@ -48,7 +48,7 @@ impl Check {
         jobs
     }
 
-    pub(super) fn job_done(&mut self, chunk: ChunkId, is_unchecked: bool, troubles: &Troubles) {
+    pub(super) fn job_done(&mut self, chunk: ChunkId, is_unchecked: bool, troubles: &Troubles<ChunkId>) {
         self.running_jobs -= 1;
         self.read += 1;
         self.unchecked += u64::from(is_unchecked);
@@ -65,7 +65,7 @@ impl Check {
         self.mended.insert(file);
     }
 
-    pub(super) fn progress(&self, troubles: &Troubles) -> CheckProgress {
+    pub(super) fn progress(&self, troubles: &Troubles<ChunkId>) -> CheckProgress {
         // Files come and go during a check.
         let is_waiting = self.untried.iter().any(|chunk| troubles.condition(*chunk).is_some());
         let is_finished = self.is_at_end && self.running_jobs == 0 && !is_waiting;

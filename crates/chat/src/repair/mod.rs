@@ -17,17 +17,19 @@ use std::collections::{BTreeMap, VecDeque};
 use papo_protocol::FileId;
 use papo_protocol::clock::Instant;
 use papo_protocol::wire::files::CheckProgress;
+use papo_replica::repair::Troubles;
 use serde::{Deserialize, Serialize};
 
 use self::attempts::Attempt;
 use self::check::Check;
 use self::events::Purpose;
 use self::passes::{PACES, Pass};
-use self::troubles::Troubles;
+use self::troubles::{Repairs, of_file};
 use crate::ChunkId;
 
 pub use self::events::{Answer, Context, Finding, Input, Job, Message, Notice, Outcome, Output, Task};
-pub use self::troubles::{Condition, MOST_REPAIRS};
+pub use self::troubles::MOST_REPAIRS;
+pub use papo_replica::repair::Condition;
 
 /// How many bad chunks a bookmark lists. The passes find the others again.
 const REMEMBERED: usize = 4096;
@@ -44,7 +46,9 @@ pub struct Bookmark {
 pub struct Repairer {
     passes: [Pass; PACES.len()],
     check: Option<Check>,
-    troubles: Troubles,
+    troubles: Troubles<ChunkId>,
+    repairs: Repairs,
+    next_forgetting: Instant,
     attempts: BTreeMap<ChunkId, Attempt>,
     /// Numbers attempts and checks, so that a late result does not count for a later one.
     last_number: u64,
@@ -68,6 +72,8 @@ impl Repairer {
             passes: std::array::from_fn(|number| Pass::new(now, number, bookmark.passes[number])),
             check: None,
             troubles,
+            repairs: Repairs::new(),
+            next_forgetting: Instant::ZERO,
             attempts: BTreeMap::new(),
             last_number: now.as_nanos(),
             outputs: VecDeque::new(),
@@ -76,7 +82,7 @@ impl Repairer {
 
     /// Where it stands.
     pub fn bookmark(&self) -> Bookmark {
-        let bad = self.troubles.iter().map(|(chunk, _)| chunk).take(REMEMBERED).collect();
+        let bad = self.troubles.range(..).map(|(chunk, _)| chunk).take(REMEMBERED).collect();
         Bookmark { passes: self.passes.each_ref().map(|pass| pass.after), bad }
     }
 
@@ -84,7 +90,7 @@ impl Repairer {
     pub fn handle(&mut self, context: &Context<'_>, input: Input) {
         match input {
             Input::Tick => {
-                self.troubles.forget_old(context);
+                self.forget_old(context);
                 self.end_overdue_attempts(context);
                 for pass in &mut self.passes {
                     self.outputs.extend(pass.next_jobs(context).into_iter().map(Output::Run));
@@ -98,7 +104,7 @@ impl Repairer {
             Input::Received { from, message } => self.receive(context, from, message),
             Input::Done(job, finding) => self.job_done(context, job, finding),
             Input::CheckAll { bucket } => {
-                self.troubles.forget_repairs();
+                self.repairs.clear();
                 self.last_number += 1;
                 self.check = Some(Check::new(context.chat, self.last_number, bucket));
             }
@@ -116,13 +122,13 @@ impl Repairer {
 
     /// The condition of a file's worst chunk; `None` if none is known to be bad here.
     pub fn condition(&self, file: FileId) -> Option<Condition> {
-        self.troubles.of_file(file).map(|(_, condition)| condition).max()
+        of_file(&self.troubles, file).map(|(_, condition)| condition).max()
     }
 
     /// All files that have a [condition](Repairer::condition).
     pub fn conditions(&self) -> BTreeMap<FileId, Condition> {
         let mut files = BTreeMap::new();
-        for (chunk, condition) in self.troubles.iter() {
+        for (chunk, condition) in self.troubles.range(..) {
             let worst = files.entry(chunk.file).or_insert(condition);
             *worst = condition.max(*worst);
         }
@@ -136,15 +142,14 @@ impl Repairer {
 
     /// A chunk of the file that is known to be lost.
     pub fn lost_chunk(&self, file: FileId) -> Option<ChunkId> {
-        self.troubles
-            .of_file(file)
+        of_file(&self.troubles, file)
             .find(|(_, condition)| *condition == Condition::Lost)
             .map(|(chunk, _)| chunk)
     }
 
     /// Whether a part of the file may exist nowhere. No message may then be confirmed with it (P1).
     pub fn is_in_doubt(&self, file: FileId) -> bool {
-        self.troubles.of_file(file).any(|(_, condition)| condition != Condition::GivenUp)
+        of_file(&self.troubles, file).any(|(_, condition)| condition != Condition::GivenUp)
     }
 
     /// How far the last check on demand has come.

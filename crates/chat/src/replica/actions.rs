@@ -1,3 +1,5 @@
+use std::ops::RangeInclusive;
+
 use papo_protocol::log::{DiskWrite, Epoch, Index};
 use papo_protocol::voters::ServerName;
 use papo_protocol::{ConversationTopic, Delivery};
@@ -24,6 +26,10 @@ pub enum Output {
         read: u64,
         from: Index,
         count: usize,
+    },
+    ExamineLog {
+        read: u64,
+        range: RangeInclusive<Index>,
     },
     Answer {
         token: RequestToken,

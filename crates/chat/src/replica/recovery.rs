@@ -3,7 +3,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use papo_protocol::clock::Now;
-use papo_protocol::log::{Entry, Index};
+use papo_protocol::log::{ClusterId, DamageRecord, Entry, Index, Position};
 use papo_protocol::{CLUSTER_VERSION, OLDEST_SERVED_VERSION};
 use papo_replica::replica::{AroundApply, HardState, Settings};
 
@@ -41,7 +41,18 @@ impl Recovery {
         Self { inner: self.inner.applying_within(around_apply), ..self }
     }
 
-    /// Adds the next entry of the log. If it is known to be committed, applies it and returns the result.
+    /// See [`papo_replica::replica::Recovery::remembering`].
+    #[must_use]
+    pub fn remembering(self, damage: DamageRecord, cluster: Option<ClusterId>) -> Self {
+        Self { inner: self.inner.remembering(damage, cluster), ..self }
+    }
+
+    /// See [`papo_replica::replica::Recovery::end_at`].
+    pub fn end_at(&mut self, end: Position) {
+        self.inner.end_at(end);
+    }
+
+    /// See [`papo_replica::replica::Recovery::replay`].
     pub fn replay(&mut self, entry: Arc<Entry>) -> Option<ApplyResult> {
         self.inner
             .replay(entry)
@@ -54,12 +65,15 @@ impl Recovery {
     }
 
     /// Completes the entries that stay in memory, if they were replayed without the bytes of their chunks. `read` returns
-    /// the entry at an index, with its bytes if the disk has them.
+    /// the entry at an index, with its bytes if the disk has them, or `None` if it is damaged.
     ///
     /// # Errors
     /// The first one of `read`.
-    pub fn load_bytes<E>(&mut self, mut read: impl FnMut(Index) -> Result<Entry, E>) -> Result<(), E> {
-        self.inner.reload(|entry| entry.lacks_bytes().then(|| read(entry.index)).transpose())
+    pub fn load_bytes<E>(
+        &mut self,
+        mut read: impl FnMut(Index) -> Result<Option<Entry>, E>,
+    ) -> Result<(), E> {
+        self.inner.reload(|entry| if entry.lacks_bytes() { read(entry.index) } else { Ok(None) })
     }
 
     /// Returns the replica as a follower, with the recovered log and chat state.

@@ -34,6 +34,8 @@ impl StateMachine for Chat {
     type Effect = ApplyResult;
     type Publication = Box<Delivery>;
 
+    const LENDS_COPIES_SINCE: u32 = 6;
+
     fn apply(&mut self, entry: &Entry) -> Applied<Self> {
         let mut result = self.state.apply(entry);
         // From now on the state knows the request, and the names that it introduced.

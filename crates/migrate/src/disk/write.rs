@@ -50,7 +50,9 @@ fn wait_for(id: u64, events: &mpsc::Receiver<StoreEvent>) -> Result<(), Cause> {
         match event {
             StoreEvent::Durable { up_to, .. } if up_to >= id => return Ok(()),
             StoreEvent::Stalled { .. } => return Err(Cause::Full),
-            StoreEvent::Failed { error, .. } | StoreEvent::FolderGone { error } => {
+            StoreEvent::Failed { error, .. }
+            | StoreEvent::Damaged { error, .. }
+            | StoreEvent::FolderGone { error } => {
                 return Err(Cause::Io(error));
             }
             StoreEvent::Durable { .. } | StoreEvent::Recovered | StoreEvent::FolderBack => {}

@@ -2,7 +2,7 @@ use papo_replica::HistoryDigest;
 use papo_replica::log::{Control, Epoch, Header, Index, LogEntry, Position};
 use serde::{Deserialize, Serialize};
 
-use super::{Blob, EntryPlaintexts, MessageExtras, NameRef, Payload, Text};
+use super::{Blob, EntryPlaintexts, MessageExtras, NameRef, Payload, Salt, Text};
 use crate::clock::{Lamport, WallTime};
 use crate::operation::{Field, UploadChunk};
 use crate::{Disguise, IdOf, Operation, RestoreStep, digest};
@@ -74,6 +74,10 @@ impl LogEntry for Entry {
         self.payload.approximate_size()
     }
 
+    fn fingerprint(&self) -> HistoryDigest {
+        Self::fingerprint(self)
+    }
+
     fn erase(&mut self, what: ErasableData) {
         Self::erase(self, what);
     }
@@ -142,16 +146,24 @@ impl Entry {
         self.texts().into_iter().map(Text::erase).collect()
     }
 
-    /// Restores plaintexts that [`Entry::take_plaintexts`] removed. Returns false if they belong to another
-    /// entry.
+    /// Restores plaintexts that [`Entry::take_plaintexts`] removed. Returns false if any belongs to another
+    /// entry. The others are restored all the same.
     #[must_use]
     pub fn restore_plaintexts(&mut self, plaintexts: EntryPlaintexts) -> bool {
-        let mut texts = self.texts();
-        texts.len() == plaintexts.len()
-            && texts
-                .iter_mut()
-                .zip(plaintexts)
-                .all(|(text, plaintext)| plaintext.is_none_or(|plaintext| text.restore(plaintext)))
+        let texts = self.texts();
+        let mut is_whole = texts.len() == plaintexts.len();
+        for (text, plaintext) in texts.into_iter().zip(plaintexts) {
+            is_whole &= plaintext.is_none_or(|plaintext| text.restore(plaintext));
+        }
+        is_whole
+    }
+
+    /// Whether erasing `what` leaves no text, whichever of its texts the entry has now.
+    pub fn has_no_text_besides(&self, what: ErasableData) -> bool {
+        let mut entry = self.clone();
+        entry.texts().into_iter().for_each(|text| *text = Text::from("").salted(Salt([0; 16])));
+        entry.erase(what);
+        entry.take_plaintexts().iter().all(Option::is_none)
     }
 
     /// Erases `what`, if it belongs to this entry.

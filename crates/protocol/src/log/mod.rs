@@ -16,7 +16,7 @@ pub use blob::Blob;
 pub use entry::{Entry, ErasableData, RequestId};
 pub use extras::MessageExtras;
 pub use name::{Name, NameKind, NameRef};
-pub use papo_replica::log::{Bootstrap, ClusterId, Epoch, Index, Position, Vote};
+pub use papo_replica::log::{Bootstrap, ClusterId, DamageRecord, Epoch, Index, Position, Vote};
 pub use payload::{EntryPlaintexts, Payload};
 pub use request_key::RequestKey;
 pub use text::{Salt, SaltedPlaintext, Text};
@@ -24,6 +24,12 @@ pub use write_request::WriteRequest;
 
 /// A write that the replica requests from the disk.
 pub type DiskWrite = papo_replica::log::DiskWrite<Entry>;
+
+/// An entry as a disk returns it.
+pub type StoredEntry = papo_replica::repair::StoredEntry<Entry>;
+
+/// What a disk can read of some consecutive entries.
+pub type Findings = papo_replica::repair::Findings<Entry>;
 
 /// The log in memory.
 pub type LogWindow = papo_replica::log::LogWindow<Entry>;

@@ -1,11 +1,12 @@
-//! The service `file_health` on a servidor's port 5570, through which `papo files` checks files, and deletes lost ones.
+//! The service `file_health` on a servidor's port 5570, through which `papo files` checks files and the log, and gives up what is lost.
 
 use serde::{Deserialize, Serialize};
 
 use crate::clock::{Lamport, WallTime};
+use crate::log::Index;
 use crate::wire::limits::Limits;
 use crate::wire::message::{self, BadMessage, Opened};
-use crate::wire::reply::FileHealth;
+use crate::wire::reply::{FileHealth, LogHealth};
 use crate::{FileId, LostFile};
 
 const SERVICE: &str = "file_health";
@@ -27,6 +28,10 @@ pub struct FilesRequest {
     pub delete: Vec<FileId>,
     /// Lists the lost files from this id on.
     pub list_from: Option<FileId>,
+    /// Starts a check of the log.
+    pub check_log: bool,
+    /// Gives up the lost texts of these entries, which are then no longer named or looked for.
+    pub forget: Vec<Index>,
 }
 
 /// What a servidor knows of its files.
@@ -44,6 +49,12 @@ pub struct FilesReport {
     pub remaining: Vec<FileId>,
     /// Whether the bucket has another address than before, at which no earlier object was found yet.
     pub bucket_is_in_doubt: bool,
+    /// The damage to its log; `None` from a release that does not check it.
+    #[serde(default)]
+    pub log: Option<LogHealth>,
+    /// The last check of the log on demand since it started.
+    #[serde(default)]
+    pub log_check: Option<LogCheckProgress>,
 }
 
 impl FilesRequest {
@@ -86,5 +97,19 @@ pub struct CheckProgress {
     /// How many files have had a chunk repaired since it began.
     pub mended_files: u64,
     /// Whether it has ended.
+    pub is_finished: bool,
+}
+
+/// How far a check of the log on demand has come.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct LogCheckProgress {
+    /// The last entry of the log when the check began.
+    pub entries: u64,
+    /// How many of them it has read.
+    pub done: u64,
+    /// How many entries were repaired since it began.
+    pub mended: u64,
+    /// Whether it has read all of them, and has tried to repair each damaged one.
     pub is_finished: bool,
 }

@@ -4,6 +4,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use super::Control;
+use crate::HistoryDigest;
 use crate::clock::{Lamport, WallTime};
 
 /// The index of an entry in the log. The first is 1; 0 means "before the first entry".
@@ -60,6 +61,9 @@ pub trait LogEntry: Clone + Debug + Eq + Serialize + DeserializeOwned {
 
     /// The approximate size in memory and on the wire, in bytes.
     fn approximate_size(&self) -> usize;
+
+    /// A hash of everything that cannot be erased from it.
+    fn fingerprint(&self) -> HistoryDigest;
 
     /// Erases a part. A servidor that catches up applies what is left, and must still reach the same state.
     fn erase(&mut self, what: Self::Erasure);

@@ -19,5 +19,5 @@ mod window;
 
 pub use control::{Bootstrap, ClusterId, Control};
 pub use entry::{Epoch, Header, Index, LogEntry, Position};
-pub use persist::{DiskWrite, Vote};
+pub use persist::{DamageRecord, DiskWrite, Vote};
 pub use window::{LogWindow, Merged};

@@ -1,6 +1,9 @@
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use crate::log::{Epoch, Index, LogEntry};
+use serde::{Deserialize, Serialize};
+
+use crate::log::{Epoch, Index, LogEntry, Position};
 use crate::voters::{DiskId, ServerName};
 
 /// A write that a replica requests from the disk. Writes are carried out in the order in which they are
@@ -24,6 +27,19 @@ pub enum DiskWrite<E: LogEntry> {
     ReplaceDiskId(DiskId),
     /// Erases data so that none of it can be found on the disk any more. Erasing it twice is allowed.
     Erase(E::Erasure),
+    /// Puts good copies in the places of damaged entries, in ascending order. It counts as done even if the disk cannot store them.
+    Repair(Vec<Arc<E>>),
+    /// Stores what damage has left behind, in place of the record before.
+    NoteDamage(DamageRecord),
+}
+
+/// What a servidor must remember of damage to its log.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DamageRecord {
+    /// Where its log ended before its end was lost; the default once the log is as up to date again.
+    pub owed: Position,
+    /// The entries that are stored without an erasable part, because nobody had it.
+    pub lost_texts: BTreeSet<Index>,
 }
 
 /// Raft's `currentTerm` and `votedFor`: the highest epoch that this servidor has accepted, and the candidate

@@ -91,6 +91,12 @@ impl<E: LogEntry> LogWindow<E> {
         Some(self.epoch_starts[run - 1].epoch)
     }
 
+    /// The index of the last entry of this epoch, if the log has any.
+    pub(crate) fn end_of_epoch(&self, epoch: Epoch) -> Option<Index> {
+        let run = self.epoch_starts.binary_search_by_key(&epoch, |start| start.epoch).ok()?;
+        Some(self.epoch_starts.get(run + 1).map_or(self.last.index, |next| next.index - 1))
+    }
+
     /// Whether the log holds exactly this position.
     pub fn holds(&self, position: Position) -> bool {
         self.epoch_at(position.index) == Some(position.epoch)
@@ -191,6 +197,16 @@ impl<E: LogEntry> LogWindow<E> {
             self.tail_bytes -= entry.approximate_size();
             Arc::make_mut(entry).erase(what);
             self.tail_bytes += entry.approximate_size();
+        }
+    }
+
+    /// Puts another copy of an entry in its place, if that is in memory.
+    pub(crate) fn replace(&mut self, copy: Arc<E>) {
+        let at =
+            copy.header().index.checked_sub(self.first_in_memory()).and_then(|at| usize::try_from(at).ok());
+        if let Some(entry) = at.and_then(|at| self.tail.get_mut(at)) {
+            self.tail_bytes = self.tail_bytes - entry.approximate_size() + copy.approximate_size();
+            *entry = copy;
         }
     }
 

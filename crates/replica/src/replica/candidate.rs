@@ -148,9 +148,10 @@ impl<S: StateMachine> Candidate<S> {
         }
     }
 
-    /// Whether a majority votes for this candidate. Its own vote counts here even if it is not durable yet.
+    /// Whether a majority votes for this candidate. Its own vote counts here even if it is not durable yet, but not while it owes an end.
     fn has_majority(&self, shared: &SharedState<S>) -> bool {
-        shared.voter_set().majority(|id| *id == shared.me || self.votes.contains_key(id))
+        let counts_itself = shared.former_end().is_none();
+        shared.voter_set().majority(|id| *id == shared.me && counts_itself || self.votes.contains_key(id))
     }
 
     fn abandon_candidacy(&self, shared: &mut SharedState<S>, now: Now) -> RoleChange<S> {

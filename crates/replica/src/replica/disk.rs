@@ -33,6 +33,8 @@ enum Kind {
         last: Index,
     },
     Vote(PendingVote),
+    /// An erasure, and the entry that asks for it.
+    Erase(Index),
     Other,
 }
 
@@ -63,8 +65,20 @@ impl DiskQueue {
         self.is_full = is_full;
     }
 
-    /// Queues a write and returns its number.
-    pub(super) fn push(&mut self, now: Instant, write: &DiskWrite<impl LogEntry>) -> WriteId {
+    /// Notes that the log in memory was continued from the disk, up to `last`.
+    pub(super) fn note_stored(&mut self, last: Index) {
+        self.durable = last;
+    }
+
+    /// The first applied entry whose erasures are not durable yet.
+    pub(super) fn first_erasing_entry(&self) -> Option<Index> {
+        self.queue
+            .iter()
+            .find_map(|queued| if let Kind::Erase(index) = queued.kind { Some(index) } else { None })
+    }
+
+    /// Queues a write and returns its number. `applied` is the last applied entry.
+    pub(super) fn push(&mut self, now: Instant, write: &DiskWrite<impl LogEntry>, applied: Index) -> WriteId {
         let kind = match write {
             DiskWrite::Append { after, entries, .. } => {
                 self.durable = self.durable.min(*after);
@@ -73,7 +87,8 @@ impl DiskQueue {
             DiskWrite::Vote(vote) => {
                 Kind::Vote(PendingVote { epoch: vote.epoch, to: vote.candidate.clone() })
             }
-            DiskWrite::ReplaceDiskId(_) | DiskWrite::Erase(_) => Kind::Other,
+            DiskWrite::Erase(_) => Kind::Erase(applied),
+            DiskWrite::ReplaceDiskId(_) | DiskWrite::Repair(_) | DiskWrite::NoteDamage(_) => Kind::Other,
         };
         let id = self.next;
         self.next += 1;
@@ -88,7 +103,7 @@ impl DiskQueue {
             match self.queue.pop_front().expect("there is a front").kind {
                 Kind::Append { last, .. } => self.durable = last,
                 Kind::Vote(vote) => votes.push(vote),
-                Kind::Other => {}
+                Kind::Erase(_) | Kind::Other => {}
             }
         }
         // Entries that a queued write will cut off are durable, but no longer part of the log.
@@ -135,8 +150,8 @@ mod tests {
     #[test]
     fn what_a_queued_write_cuts_off_is_not_durable() {
         let mut disk = DiskQueue::new(0);
-        let first = disk.push(Instant::ZERO, &append(0, 10));
-        let second = disk.push(Instant::ZERO, &append(4, 1));
+        let first = disk.push(Instant::ZERO, &append(0, 10), 0);
+        let second = disk.push(Instant::ZERO, &append(4, 1), 0);
         disk.completed(first);
         assert_eq!(disk.durable(), 4, "entries 5 to 10 are on the disk, but not in the log");
         disk.completed(second);
@@ -146,9 +161,9 @@ mod tests {
     #[test]
     fn a_vote_is_reported_with_what_was_queued_before_it() {
         let mut disk = DiskQueue::new(0);
-        disk.push(Instant::ZERO, &append(0, 3));
+        disk.push(Instant::ZERO, &append(0, 3), 0);
         let vote = crate::log::Vote { epoch: 7, candidate: "b".to_owned() };
-        let id = disk.push(Instant::ZERO, &DiskWrite::<Entry>::Vote(vote));
+        let id = disk.push(Instant::ZERO, &DiskWrite::<Entry>::Vote(vote), 0);
         assert_eq!(disk.completed(id), [PendingVote { epoch: 7, to: "b".to_owned() }]);
         assert_eq!(disk.durable(), 3);
     }
@@ -156,7 +171,7 @@ mod tests {
     #[test]
     fn a_disk_is_unavailable_while_its_oldest_write_takes_too_long() {
         let mut disk = DiskQueue::new(0);
-        disk.push(Instant::ZERO, &append(0, 1));
+        disk.push(Instant::ZERO, &append(0, 1), 0);
         let later = Instant::ZERO + Duration::from_secs(2);
         assert!(disk.is_unavailable(later, Duration::from_secs(1)));
         disk.completed(1);

@@ -246,6 +246,7 @@ impl<S: StateMachine> SharedState<S> {
         let is_founded = self.durable_index() > 0;
         is_founded
             && self.is_voter()
+            && !self.owes_too_much_to_campaign()
             && !self.stopping
             && !self.disk_is_unavailable(now)
             && !self.must_not_raise(now)

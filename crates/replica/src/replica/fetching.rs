@@ -13,6 +13,7 @@ use super::{LogRead, Message, Output, Replica, RoleChange, RoleState, SharedStat
 use crate::StateMachine;
 use crate::clock::{Instant, Now};
 use crate::log::{Epoch, Index, LogEntry, Position};
+use crate::repair::Condition;
 use crate::voters::ServerId;
 
 /// The maximum number of entries in one reply to a fetch.
@@ -95,11 +96,15 @@ impl<S: StateMachine> Replica<S> {
 
     /// Sends what the disk has returned. If that is nothing, this copy is damaged.
     pub(super) fn on_log_read(&mut self, now: Now, read: u64, mut entries: Vec<Arc<S::Entry>>) {
+        if self.shared.take_remainder(now.instant, read, &entries) {
+            return;
+        }
         self.shared.finish_retry(read, &entries);
-        if entries.is_empty() {
+        let Some(asked) = self.shared.pending_log_reads.remove(&read) else { return };
+        let repair = self.shared.repairs.condition(asked.previous.index + 1);
+        if entries.is_empty() && matches!(repair, None | Some(Condition::Unmended)) {
             self.let_another_send(now);
         }
-        let Some(asked) = self.shared.pending_log_reads.remove(&read) else { return };
         // Only committed entries are sent from disk; later ones may have been replaced during the read.
         entries.retain(|entry| entry.header().index <= self.shared.commit);
         if asked.epoch == self.shared.vote.epoch && !entries.is_empty() {
@@ -111,7 +116,7 @@ impl<S: StateMachine> Replica<S> {
         self.shared.send(&to.name, Message::Fetched { epoch, previous, entries });
     }
 
-    /// Offers the leadership to another servidor, whose copy of the log may be whole.
+    /// Offers the leadership to another servidor, whose copy of the log may be whole, because this one could not be repaired.
     fn let_another_send(&mut self, now: Now) {
         let shared = &mut self.shared;
         if let RoleState::Coordinator(coordinator) = &mut self.role
@@ -157,6 +162,12 @@ impl<S: StateMachine> Replica<S> {
 }
 
 impl<S: StateMachine> SharedState<S> {
+    /// Returns the number of a new read from the disk.
+    pub(super) fn number_read(&mut self) -> u64 {
+        self.next_log_read += 1;
+        self.next_log_read - 1
+    }
+
     /// Has the disk read entries that are no longer in memory.
     fn read_log(&mut self, asked: LogRead) {
         // The disk may take longer than the other servidor waits before it asks again. If each repeated
@@ -165,8 +176,7 @@ impl<S: StateMachine> SharedState<S> {
             return;
         }
         self.pending_log_reads.retain(|_, read| read.to.name != asked.to.name);
-        let read = self.next_log_read;
-        self.next_log_read += 1;
+        let read = self.number_read();
         self.outputs.push_back(Output::ReadLog {
             read,
             from: asked.previous.index + 1,

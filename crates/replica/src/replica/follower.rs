@@ -179,7 +179,7 @@ impl<S: StateMachine> Follower<S> {
         }
         shared.publishing.published_elsewhere(heartbeat.published);
         for (id, index) in heartbeat.known_durable {
-            if id == shared.me && index > shared.log.last().index {
+            if id == shared.me && shared.has_forgotten(index) {
                 return Break(shared.replace_disk_id(now));
             }
             shared.record_known_durable(&id, index);

@@ -18,7 +18,9 @@ use std::time::Duration;
 
 use super::disk::DiskQueue;
 use super::follower::Follower;
+use super::holes::Remainder;
 use super::publishing::Publishing;
+use super::repairs::Repairs;
 use super::requests::{RequestLimits, Requests};
 use super::{
     AroundApply, Availability, Hello, Message, Notice, Output, Peer, Replica, RoleChange, RoleState,
@@ -26,7 +28,8 @@ use super::{
 };
 use crate::clock::{AgreedClock, Instant, Lamport, Now, median};
 use crate::log::{
-    Bootstrap, ClusterId, Control, DiskWrite, Header, Index, LogEntry, LogWindow, Position, Vote,
+    Bootstrap, ClusterId, Control, DamageRecord, DiskWrite, Header, Index, LogEntry, LogWindow, Position,
+    Vote,
 };
 use crate::voters::{DiskId, ServerId, ServerName, Voter, VoterHistory};
 use crate::{Applied, StateMachine};
@@ -88,6 +91,10 @@ pub struct Recovery<S: StateMachine> {
     oldest_served_version: u32,
     supported_version: u32,
     around_apply: AroundApply<S::Entry>,
+    damage: DamageRecord,
+    /// What follows the first hole, and the holes.
+    remainder: Option<Remainder<S::Entry>>,
+    holes: Vec<RangeInclusive<Index>>,
 }
 
 /// What a replica needs besides the state, to start after an applied entry instead of replaying the log up to it.
@@ -116,6 +123,9 @@ impl<S: StateMachine> Recovery<S> {
             oldest_served_version,
             supported_version,
             around_apply: |_, apply| apply(),
+            damage: DamageRecord::default(),
+            remainder: None,
+            holes: Vec::new(),
         }
     }
 
@@ -123,6 +133,12 @@ impl<S: StateMachine> Recovery<S> {
     #[must_use]
     pub fn applying_within(self, around_apply: AroundApply<S::Entry>) -> Self {
         Self { around_apply, ..self }
+    }
+
+    /// Adds what the disk has [noted](DiskWrite::NoteDamage), and the cluster to which it belongs even if its first entry is damaged.
+    #[must_use]
+    pub fn remembering(self, damage: DamageRecord, cluster: Option<ClusterId>) -> Self {
+        Self { damage, voter_history: VoterHistory::of_cluster(cluster), ..self }
     }
 
     /// Begins with a checkpoint and the state that belongs to it. The replay goes on after its last entry, which must be
@@ -143,17 +159,45 @@ impl<S: StateMachine> Recovery<S> {
         }
     }
 
-    /// Adds the next entry of the log. If it is known to be committed, applies it and returns the result.
+    /// Adds the next whole entry of the log. If it is known to be committed, and no entry before it is missing, applies it and returns
+    /// the result.
     pub fn replay(&mut self, entry: Arc<S::Entry>) -> Option<Applied<S>> {
+        let position = entry.header().position();
+        if let Some(remainder) = self.skip_to(position.index - 1) {
+            remainder.note_copy(position);
+            remainder.controls.extend(entry.control().map(|_| entry));
+            return None;
+        }
         self.voter_history.append(&*entry);
         let mut applied = None;
         if entry.header().index <= self.hard_state.committed {
             (self.around_apply)(&entry, &mut || applied = Some(self.state.apply(&entry)));
         }
         self.log.append(entry);
-        applied.iter().flat_map(|it| &it.erasures).for_each(|erased| self.log.erase(*erased));
+        for erased in applied.iter().flat_map(|it| &it.erasures) {
+            self.log.erase(*erased);
+            self.damage.lost_texts.remove(&(*erased).into());
+        }
         self.log.evict_applied(self.hard_state.committed);
         applied
+    }
+
+    /// Says where the log ends, after all whole entries were replayed. Those in between are damaged.
+    pub fn end_at(&mut self, end: Position) {
+        if let Some(remainder) = self.skip_to(end.index) {
+            remainder.note_position(end);
+        }
+    }
+
+    /// Notes a hole, if the entries so far do not reach `index`. Returns the remainder, if there is or was one.
+    fn skip_to(&mut self, index: Index) -> Option<&mut Remainder<S::Entry>> {
+        let last = self.remainder.as_ref().map_or(self.log.last(), |remainder| remainder.end);
+        if index > last.index {
+            self.holes.push(last.index + 1..=index);
+            let committed = self.hard_state.committed;
+            self.remainder.get_or_insert_with(|| Remainder::after(last, committed));
+        }
+        self.remainder.as_mut()
     }
 
     /// The state after the entries that were applied so far.
@@ -181,6 +225,9 @@ impl<S: StateMachine> Recovery<S> {
             oldest_served_version,
             supported_version,
             around_apply,
+            damage,
+            remainder,
+            holes,
         } = self;
         let mut rng = fastrand::Rng::with_seed(settings.seed);
         let me = ServerId { name: settings.name.clone(), disk: hard_state.disk };
@@ -189,6 +236,11 @@ impl<S: StateMachine> Recovery<S> {
         let last = log.last();
         let rank = voter_history.current().rank_of(&me.name).unwrap_or(0);
         let incarnation = rng.u64(1..);
+        let mut repairs = Repairs::new();
+        repairs.erased_up_to = commit;
+        for run in damage.lost_texts.iter().map(|index| *index..=*index).chain(holes) {
+            repairs.add(now.instant, run);
+        }
         let shared = SharedState {
             rank,
             highest_epoch_seen: hard_state.vote.epoch.max(last.epoch),
@@ -228,6 +280,10 @@ impl<S: StateMachine> Recovery<S> {
             clock_samples: 0,
             pending_log_reads: BTreeMap::new(),
             next_log_read: 0,
+            damage,
+            remainder,
+            repairs,
+            loans: BTreeMap::new(),
             unqueued_log_change: None,
             outputs: std::collections::VecDeque::new(),
         };
@@ -269,7 +325,7 @@ impl<S: StateMachine> Replica<S> {
     pub fn hello(&self, now: Now) -> Hello {
         Hello {
             rank: self.shared.rank,
-            last: self.shared.log.last(),
+            last: self.shared.claimed_end(),
             epoch: self.shared.vote.epoch,
             cluster_version: self.shared.supported_version,
             incarnation: self.shared.founding.incarnation,
@@ -303,7 +359,11 @@ impl<S: StateMachine> Replica<S> {
         let Some(peer) = self.shared.peers.get_mut(from) else { return };
         let last = hello.last.index;
         peer.wall = Some((hello.wall, now.instant));
+        let is_new = peer.hello.as_ref().is_none_or(|before| before.incarnation != hello.incarnation);
         peer.hello = Some(hello);
+        if is_new {
+            self.shared.repairs.hurry(now.instant);
+        }
         self.shared.observe_voters(now);
         self.shared.notify_if_rolled_back(from, last);
         if last == 0
@@ -319,7 +379,7 @@ impl<S: StateMachine> Replica<S> {
     /// Founds the cluster, if this servidor is the first founder and all founders are ready.
     fn found_cluster_when_ready(&mut self, now: Now) {
         let may_found = self.shared.settings.founders.first() == Some(&self.shared.me.name)
-            && self.shared.log.last().index == 0;
+            && self.shared.claimed_end().index == 0;
         if !may_found || self.shared.vote.epoch > 0 {
             return;
         }
@@ -450,7 +510,7 @@ impl<S: StateMachine> SharedState<S> {
     pub(super) fn on_disk_rolled_back(&mut self, now: Now, known_durable: Index) -> RoleChange<S> {
         // The peer may have judged by an old message. Only the current log shows whether committed entries
         // were lost.
-        if known_durable > self.log.last().index {
+        if self.has_forgotten(known_durable) {
             return Break(self.replace_disk_id(now));
         }
         Continue(())

@@ -1,8 +1,10 @@
+use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 use crate::StateMachine;
 use crate::clock::Instant;
 use crate::log::{ClusterId, Index};
+use crate::repair::Findings;
 use crate::replica::Message;
 use crate::voters::ServerId;
 
@@ -40,6 +42,19 @@ pub enum Input<S: StateMachine> {
         /// Consecutive entries, starting at the requested index.
         entries: Vec<Arc<S::Entry>>,
     },
+    /// The answer to [`Output::ExamineLog`](super::Output::ExamineLog).
+    LogExamined {
+        /// The number from the request.
+        read: u64,
+        /// What the disk has.
+        found: Findings<S::Entry>,
+    },
+    /// The disk cannot read these entries. If that ends a read for the replica, report it before the result.
+    Damaged(RangeInclusive<Index>),
+    /// An operator wants another attempt at all damaged entries now.
+    RetryRepairs,
+    /// An operator gives up the lost text of this entry.
+    ForgetLostText(Index),
     /// This servidor was given a rank.
     Rank(u64),
     /// An operator asks to raise the cluster version. The coordinator does so at once if all servidores

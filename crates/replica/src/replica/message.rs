@@ -3,6 +3,7 @@
 //! Every message arrives with its sender's [`ServerId`] (name and disk) and, once the sender has one, its
 //! cluster. A new field or variant is an addition to the protocol.
 
+use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
@@ -10,6 +11,7 @@ use serde::{Deserialize, Serialize};
 use crate::HistoryDigest;
 use crate::clock::WallTime;
 use crate::log::{Epoch, Index, Position};
+use crate::repair::Findings;
 use crate::voters::ServerId;
 
 /// One message from servidor to servidor.
@@ -139,6 +141,34 @@ pub enum Message<E, W> {
         /// The voter's estimate of the agreed time.
         time: WallTime,
     },
+    /// Asks for entries that are damaged on the sender's disk. See [`LENDS_COPIES_SINCE`](crate::StateMachine::LENDS_COPIES_SINCE).
+    CopiesRequest(CopiesRequest),
+    /// The answer to [`Message::CopiesRequest`].
+    Copies(Copies<E>),
+}
+
+/// See [`Message::CopiesRequest`].
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct CopiesRequest {
+    /// The answer returns it.
+    pub attempt: u64,
+    /// The entries.
+    pub range: RangeInclusive<Index>,
+    /// Later positions in the sender's log, if it does not know the epochs of those entries.
+    pub epoch_ends: Vec<Position>,
+}
+
+/// See [`Message::Copies`].
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Copies<E> {
+    /// The number from the request.
+    pub attempt: u64,
+    /// How far the two logs are equal, as far as the request's `epoch_ends` show that.
+    pub matches_up_to: Index,
+    /// The copies lack whatever the entries up to this one erase.
+    pub erased_up_to: Index,
+    /// What the sender has of the first entries that were asked for.
+    pub found: Findings<E>,
 }
 
 /// See [`Message::Submit`].
@@ -157,7 +187,7 @@ pub struct Hello {
     /// The sender's rank: the one in the log or, before the log has one, the one that it was given. 0 means
     /// unknown. A servidor that is to be removed from the voters still reports its rank here.
     pub rank: u64,
-    /// The end of the sender's log; the default position if its log is empty.
+    /// The end of the sender's log, even if it is damaged; the default position if its log is empty.
     pub last: Position,
     /// The epoch of the sender's last vote: Raft's `currentTerm`. Following a coordinator counts as a vote
     /// for it.

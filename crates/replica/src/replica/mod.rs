@@ -50,6 +50,8 @@
 //! | `timekeeping` | asking the coordinator for the time |
 //! | `publishing` | what still has to be published |
 //! | `disk` | what is durable |
+//! | `repairs`, `repairing`, `lending` | replacing damaged entries by the copies of others |
+//! | `holes` | starting with a damaged log |
 //! | `divergence` | noticing that restored disks hold different histories |
 //! | `status` | what operators and metrics see |
 //!
@@ -72,12 +74,16 @@ mod fetching;
 mod follower;
 mod forwarding;
 mod founding;
+mod holes;
 mod input;
 mod leadership_transfer;
+mod lending;
 mod membership;
 mod message;
 mod output;
 mod publishing;
+mod repairing;
+mod repairs;
 mod requests;
 mod retries;
 mod serving;
@@ -95,22 +101,25 @@ use std::sync::Arc;
 pub use fetching::{FETCH_BYTES, FETCH_ENTRIES};
 pub use founding::{Checkpoint, HardState, Recovery, Settings};
 pub use input::{ClientRequest, Input, ReplicaRequest, RequestToken, WriteId};
-pub use message::{Ack, Batch, Heartbeat, Hello, Message, Submission, VoteGranted};
+pub use message::{Ack, Batch, Copies, CopiesRequest, Heartbeat, Hello, Message, Submission, VoteGranted};
 pub use output::{Answer, Availability, Notice, Output, StepDownReason};
 pub use requests::RequestLimits;
-pub use status::{PeerStatus, Role, Status};
+pub use status::{DamageStatus, PeerStatus, Role, Status};
 pub use timing::Timing;
 
 use crate::StateMachine;
 use crate::clock::{AgreedClock, Instant, Now, WallTime};
-use crate::log::{ClusterId, DiskWrite, Epoch, Index, LogWindow, Merged, Position, Vote};
+use crate::log::{ClusterId, DamageRecord, DiskWrite, Epoch, Index, LogWindow, Merged, Position, Vote};
 use crate::voters::{ServerId, ServerName, Voter, VoterHistory, VoterSet};
 use candidate::Candidate;
 use coordinator_state::Coordinator;
 use disk::DiskQueue;
 use follower::Follower;
 use founding::Founding;
+use holes::Remainder;
+use lending::Loan;
 use publishing::Publishing;
+use repairs::Repairs;
 use requests::Requests;
 use standstill::Extent;
 
@@ -165,6 +174,12 @@ struct SharedState<S: StateMachine> {
     state: S,
     around_apply: AroundApply<S::Entry>,
     disk: DiskQueue,
+    damage: DamageRecord,
+    /// While the log in memory ends before a hole in the stored one.
+    remainder: Option<Remainder<S::Entry>>,
+    repairs: Repairs<S>,
+    /// By the numbers of their reads.
+    loans: BTreeMap<u64, Loan>,
 
     peers: BTreeMap<ServerId, Peer>,
     /// How much of the committed log each voter's disk is known to have stored. A disk that reports less was
@@ -237,6 +252,10 @@ impl<S: StateMachine> Replica<S> {
             Input::Durable(id) => self.on_durable(now, id),
             Input::DiskFull(is_full) => self.shared.disk.set_full(is_full),
             Input::LogRead { read, entries } => self.on_log_read(now, read, entries),
+            Input::LogExamined { read, found } => self.shared.on_log_examined(now.instant, read, found),
+            Input::Damaged(range) => self.shared.on_damaged(now.instant, range),
+            Input::RetryRepairs => self.shared.repairs.hurry(now.instant),
+            Input::ForgetLostText(index) => self.shared.forget_lost_texts(now.instant, [index]),
             Input::Rank(rank) => self.shared.on_rank(rank),
             Input::FinishUpgrade => {
                 if let RoleState::Coordinator(coordinator) = &self.role {
@@ -247,6 +266,8 @@ impl<S: StateMachine> Replica<S> {
             Input::Tick => self.tick(now),
         }
         self.apply_committed(now.instant);
+        self.shared.advance_repairs(now.instant);
+        self.shared.restore_log(now.instant);
         self.update_availability(now);
     }
 
@@ -275,7 +296,9 @@ impl<S: StateMachine> Replica<S> {
             RoleState::Coordinator(coordinator) => coordinator.deadline(),
         };
         let own = role.min(shared.next_hello).min(shared.next_time_request);
-        [shared.requests.deadline(), shared.stops_serving_at()].into_iter().flatten().fold(own, Instant::min)
+        let repairs = [shared.repairs.deadline(), shared.next_remainder_read()];
+        let serving = [shared.requests.deadline(), shared.stops_serving_at()];
+        repairs.into_iter().chain(serving).flatten().fold(own, Instant::min)
     }
 
     /// The state machine, as of the last applied entry.
@@ -328,6 +351,9 @@ impl<S: StateMachine> Replica<S> {
         }
         let shared = &mut self.shared;
         shared.record_contact(now.instant, from);
+        if shared.is_too_damaged_for(&message) {
+            return;
+        }
         let mut role_change = Continue(());
         match (message, &mut self.role) {
             (Message::Hello(hello), _) => self.on_hello(now, from, hello),
@@ -352,6 +378,8 @@ impl<S: StateMachine> Replica<S> {
             (Message::Fetched { epoch, previous, entries }, _) => {
                 role_change = self.on_fetched(now, from, epoch, previous, &entries);
             }
+            (Message::CopiesRequest(request), _) => shared.on_copies_request(from, request),
+            (Message::Copies(copies), _) => shared.on_copies(now.instant, from, copies),
             (Message::ExtentRequest { sent }, _) => shared.on_extent_request(from, sent),
             (Message::ExtentReply { sent, durable, applied }, _) => {
                 let extent = Extent { asked_at: Instant::from_nanos(sent), durable, applied };
@@ -431,6 +459,7 @@ impl<S: StateMachine> Replica<S> {
             self.on_vote_durable(now, &vote);
         }
         let shared = &mut self.shared;
+        shared.on_repairs_durable(now.instant, id);
         shared.send_bootstrap_entry();
         match &mut self.role {
             RoleState::Follower(follower) => follower.acknowledge_progress(shared),
@@ -471,9 +500,10 @@ impl<S: StateMachine> SharedState<S> {
         self.state.summary().cluster_version
     }
 
-    fn persist(&mut self, now: Instant, write: DiskWrite<S::Entry>) {
-        let id = self.disk.push(now, &write);
+    fn persist(&mut self, now: Instant, write: DiskWrite<S::Entry>) -> WriteId {
+        let id = self.disk.push(now, &write, self.last_applied());
         self.outputs.push_back(Output::Persist { id, write });
+        id
     }
 
     /// Queues the log's changes for the disk.
@@ -484,15 +514,18 @@ impl<S: StateMachine> SharedState<S> {
     }
 
     /// Flushes pending log changes, then queues `write` after them.
-    fn persist_behind_log(&mut self, now: Instant, write: DiskWrite<S::Entry>) {
+    fn persist_behind_log(&mut self, now: Instant, write: DiskWrite<S::Entry>) -> WriteId {
         self.persist_log(now);
-        self.persist(now, write);
+        self.persist(now, write)
     }
 
     /// Makes the log continue with `entries` after `previous`, which must be in the log.
     fn truncate_and_append(&mut self, now: Instant, previous: Position, entries: &[Arc<S::Entry>]) {
         let merged = self.log.merge(previous, entries, self.commit);
         let Merged::Changed { after, entries, .. } = merged else { return };
+        self.owe_remainder(now, after);
+        let replaced: Vec<Index> = self.damage.lost_texts.range(after + 1..).copied().collect();
+        self.forget_lost_texts(now, replaced);
         if after < self.voter_history.last_change_index() {
             self.voter_history.truncate(after);
         }

@@ -1,3 +1,4 @@
+use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 use crate::log::{DiskWrite, Epoch, Index};
@@ -32,8 +33,15 @@ pub enum Output<S: StateMachine> {
         read: u64,
         /// The first index to read.
         from: Index,
-        /// The most entries to read. Fewer are enough if they are large.
+        /// The most entries to read. Fewer are enough if they are large, or if the next one is damaged.
         count: usize,
+    },
+    /// Read whatever can be read of these entries, and return that in [`Input::LogExamined`](super::Input::LogExamined).
+    ExamineLog {
+        /// The number to return with the result.
+        read: u64,
+        /// The entries.
+        range: RangeInclusive<Index>,
     },
     /// Answer a client.
     Answer {
@@ -142,6 +150,17 @@ pub enum Notice<E> {
     WrongTime(i64),
     /// Two coordinators claim the same epoch. Possible only if a disk lost a stored vote.
     RivalCoordinator(ServerId, Epoch),
+    /// Damaged entries on this disk were replaced by good copies.
+    Mended {
+        /// Where their run began.
+        first: Index,
+        /// How many they are.
+        count: u64,
+    },
+    /// Nobody has this committed entry.
+    EntryLost(Index),
+    /// Nobody has an erasable part of this entry. It is treated as erased.
+    TextLost(Index),
 }
 
 /// Why a coordinator stopped coordinating.

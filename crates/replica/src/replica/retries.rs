@@ -31,11 +31,10 @@ impl<S: StateMachine> SharedState<S> {
         if let Some(entry) = self.log.get(index) {
             return Some(self.compare(&retry, entry));
         }
-        let read = self.next_log_read;
+        let read = self.number_read();
         if let Err(answer) = self.requests.add_retry(now, token, deadline, read, retry) {
             return Some(answer);
         }
-        self.next_log_read += 1;
         self.outputs.push_back(Output::ReadLog { read, from: index, count: 1 });
         None
     }

@@ -143,6 +143,8 @@ impl<S: StateMachine> SharedState<S> {
         }
         for erased in applied.erasures {
             self.log.erase(erased);
+            self.repairs.note_erasure(erased);
+            self.forget_lost_texts(now, [erased.into()]);
             self.persist(now, DiskWrite::Erase(erased));
         }
         if let Some(publication) = applied.publication {

@@ -1,3 +1,4 @@
+use std::ops::RangeInclusive;
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
@@ -6,6 +7,7 @@ use strum::{IntoStaticStr, VariantArray};
 use super::{Replica, RoleState};
 use crate::clock::{Now, WallTime};
 use crate::log::{ClusterId, Epoch, Index};
+use crate::repair::Condition;
 use crate::voters::{ServerId, ServerName, Voter};
 use crate::{HistoryDigest, StateMachine};
 
@@ -80,6 +82,19 @@ pub struct Status {
     pub waiting: usize,
 }
 
+/// The damage to a servidor's log.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct DamageStatus {
+    /// The runs of entries that it cannot read, in order.
+    pub runs: Vec<(RangeInclusive<Index>, Condition)>,
+    /// The entries that it has stored without a lost text, in order.
+    pub lost_texts: Vec<Index>,
+    /// The entries that it once had and must have again before it can coordinate, from the first that it lacks.
+    pub waits_for: Option<RangeInclusive<Index>>,
+    /// Whether an attempt at a repair is running, or is due.
+    pub is_trying: bool,
+}
+
 /// Another servidor, as seen from here.
 #[derive(Clone, Debug)]
 pub struct PeerStatus {
@@ -116,6 +131,37 @@ impl<S: StateMachine> Replica<S> {
     #[must_use]
     pub fn recent_entry(&self, index: Index) -> Option<&S::Entry> {
         self.shared.log.get(index).map(|entry| &**entry)
+    }
+
+    /// The last index on the disk, whether or not its entry can be read.
+    #[must_use]
+    pub fn stored_end(&self) -> Index {
+        self.shared.stored_end()
+    }
+
+    /// Whether the log has a hole that keeps this servidor from applying all that it had.
+    #[must_use]
+    pub fn has_hole(&self) -> bool {
+        self.shared.remainder.is_some()
+    }
+
+    /// `None` unless this entry is known to be unreadable.
+    #[must_use]
+    pub fn condition_of(&self, index: Index) -> Option<Condition> {
+        self.shared.repairs.condition(index).filter(|_| !self.shared.has_lost_text_on_disk(index))
+    }
+
+    /// Returns what is damaged.
+    #[must_use]
+    pub fn damage(&self, now: Now) -> DamageStatus {
+        let shared = &self.shared;
+        let (lost_texts, next) = (&shared.damage.lost_texts, shared.log.last().index + 1);
+        DamageStatus {
+            runs: shared.repairs.iter().filter(|(run, _)| !lost_texts.contains(run.start())).collect(),
+            lost_texts: lost_texts.iter().copied().collect(),
+            waits_for: shared.former_end().map(|end| next..=end.index.max(next)),
+            is_trying: shared.repairs.is_trying(now.instant),
+        }
     }
 
     /// Returns a snapshot for `status` and for metrics.

@@ -80,7 +80,7 @@ impl<S: StateMachine> SharedState<S> {
 
     fn grant_vote(&mut self, now: Now, to: &str, epoch: Epoch) {
         // The bootstrap entry may have been appended after the vote and not be durable yet.
-        let last = self.log.position_at(self.durable_index());
+        let last = self.log.position_at(self.durable_index()).max(self.former_end().unwrap_or_default());
         let published = self.publishing.published();
         let vote = VoteGranted { epoch, last, wall: now.wall, published };
         let message = match self.clock.known_time(now.instant) {

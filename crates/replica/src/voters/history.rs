@@ -112,6 +112,11 @@ pub struct VoterHistory {
 }
 
 impl VoterHistory {
+    /// The history of a log that belongs to this cluster, before its first entry is read.
+    pub(crate) fn of_cluster(cluster: Option<ClusterId>) -> Self {
+        Self { cluster, ..Self::default() }
+    }
+
     /// The voters at the end of the log; none before the bootstrap entry.
     pub fn current(&self) -> &VoterSet {
         self.versions.last().map_or(&self.none, |(_, voters)| voters)

@@ -1,12 +1,13 @@
 //! The driver: three servidores in memory, with a perfect network, instant disks and one simulated clock.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
 use papo_replica::StateMachine;
 use papo_replica::clock::{Instant, Now, WallTime};
-use papo_replica::log::{DiskWrite, LogEntry, Vote};
+use papo_replica::log::{DamageRecord, DiskWrite, Index, LogEntry, Vote};
+use papo_replica::repair::{Findings, StoredEntry};
 use papo_replica::replica::{
     Availability, ClientRequest, HardState, Input, Message, Output, Recovery, Replica, ReplicaRequest,
     RequestLimits, RequestToken, Settings, Timing,
@@ -24,8 +25,11 @@ pub(crate) struct Servidor {
     /// `None` while it is dead.
     pub(crate) replica: Option<Replica<Store>>,
     pub(crate) log: Vec<Arc<Entry>>,
+    /// The entries that its disk cannot read.
+    pub(crate) damaged: BTreeSet<Index>,
     pub(crate) serves: bool,
     hard_state: HardState,
+    damage: DamageRecord,
 }
 
 pub(crate) struct Cluster {
@@ -39,7 +43,8 @@ impl Cluster {
     pub(crate) fn new() -> Self {
         let servidores = [1, 2, 3].map(|disk| {
             let hard_state = HardState { disk: DiskId(disk), vote: Vote::default(), committed: 0 };
-            Servidor { replica: None, log: Vec::new(), serves: false, hard_state }
+            let (log, damaged, damage) = Default::default();
+            Servidor { replica: None, log, damaged, serves: false, hard_state, damage }
         });
         let mut cluster = Self { servidores, time: Instant::ZERO, answers: BTreeMap::new() };
         (0..3).for_each(|at| cluster.start(at));
@@ -56,10 +61,12 @@ impl Cluster {
             limits: RequestLimits::default(),
         };
         let (now, servidor) = (self.now(), &mut self.servidores[at]);
-        let mut recovery = Recovery::new(settings, servidor.hard_state.clone(), Store::default(), 1..=1);
-        for entry in &servidor.log {
-            recovery.replay(Arc::clone(entry));
+        let mut recovery = Recovery::new(settings, servidor.hard_state.clone(), Store::default(), 1..=1)
+            .remembering(servidor.damage.clone(), None);
+        for entry in (1..=servidor.log.len() as Index).filter_map(|index| servidor.read(index)) {
+            recovery.replay(entry);
         }
+        recovery.end_at(servidor.log.last().map(|last| last.header().position()).unwrap_or_default());
         servidor.replica = Some(recovery.finish(now));
         self.handle(at, Input::Rank(at as u64 + 1));
     }
@@ -121,8 +128,16 @@ impl Cluster {
                 self.handle(at, Input::Durable(id));
             }
             Output::ReadLog { read, from, count } => {
-                let entries = servidor.log.iter().skip(from as usize - 1).take(count).cloned().collect();
+                let entries = (from..).take(count).map_while(|index| servidor.read(index)).collect();
+                if servidor.damaged.contains(&from) {
+                    self.handle(at, Input::Damaged(from..=from));
+                }
                 self.handle(at, Input::LogRead { read, entries });
+            }
+            Output::ExamineLog { read, range } => {
+                let readable = range.clone().filter_map(|index| servidor.read(index));
+                let entries = readable.map(|entry| StoredEntry { entry, is_whole: true }).collect();
+                self.handle(at, Input::LogExamined { read, found: Findings { range, entries } });
             }
             Output::Answer { token, answer } => assert_eq!(self.answers.insert(token, answer), None),
             Output::Availability(availability) => servidor.serves = availability == Availability::Serving,
@@ -145,16 +160,29 @@ impl Cluster {
 }
 
 impl Servidor {
+    fn read(&self, index: Index) -> Option<Arc<Entry>> {
+        self.log.get(index as usize - 1).filter(|_| !self.damaged.contains(&index)).cloned()
+    }
+
     fn persist(&mut self, write: DiskWrite<Entry>) {
         match write {
             DiskWrite::Append { after, entries, committed } => {
                 self.log.truncate(after as usize);
+                self.damaged.retain(|index| *index <= after);
                 self.log.extend(entries);
                 self.hard_state.committed = committed;
             }
             DiskWrite::Vote(vote) => self.hard_state.vote = vote,
             DiskWrite::ReplaceDiskId(disk) => self.hard_state.disk = disk,
             DiskWrite::Erase(index) => Arc::make_mut(&mut self.log[index as usize - 1]).erase(index),
+            DiskWrite::Repair(entries) => {
+                for entry in entries {
+                    let index = entry.header().index;
+                    self.damaged.remove(&index);
+                    self.log[index as usize - 1] = entry;
+                }
+            }
+            DiskWrite::NoteDamage(damage) => self.damage = damage,
         }
     }
 }

@@ -71,3 +71,22 @@ fn writes_survive_a_killed_coordinator_which_catches_up_after_its_restart() {
     assert_done(cluster.put(2, Put::new(3, "z", "after")));
     assert_eq!(converged(&mut cluster), [("x", "before"), ("y", "meanwhile"), ("z", "after")]);
 }
+
+#[test]
+fn servidores_that_are_all_damaged_repair_each_other() {
+    let mut cluster = elected();
+    let values = [("a", "one"), ("b", "two"), ("c", "three"), ("d", "four")];
+    for (id, (key, value)) in (1..).zip(values) {
+        assert_done(cluster.put(2, Put::new(id, key, value)));
+    }
+    converged(&mut cluster);
+    let last = cluster.servidores[0].log.len() as u64;
+    (0..3).for_each(|at| cluster.kill(at));
+    for (at, damaged) in [[1, last - 1], [last - 1, last], [last - 2, last]].into_iter().enumerate() {
+        cluster.servidores[at].damaged = damaged.into();
+        cluster.start(at);
+    }
+    cluster.until("all serve", |cluster| cluster.servidores.iter().all(|servidor| servidor.serves));
+    assert_eq!(converged(&mut cluster), values);
+    assert!(cluster.servidores.iter().all(|servidor| servidor.damaged.is_empty()));
+}

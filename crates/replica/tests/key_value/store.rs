@@ -61,6 +61,11 @@ impl LogEntry for Entry {
         256 + self.value().map_or(0, str::len)
     }
 
+    fn fingerprint(&self) -> HistoryDigest {
+        let put = if let Self::Put(_, put) = self { Some((put.id, &put.key)) } else { None };
+        HistoryDigest(u128::from(hash((self.header().position(), put))).to_be_bytes())
+    }
+
     fn erase(&mut self, _: Index) {
         if let Self::Put(_, put) = self {
             put.value.clear();

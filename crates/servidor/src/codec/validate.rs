@@ -3,11 +3,12 @@
 //! The core stops the process when two logs contradict each other, since going on would spread the damage. Bytes that merely
 //! look like a message must not cause that. The checks here concern only the message itself, never our own log.
 
+use std::ops::RangeInclusive;
 use std::sync::Arc;
 
-use papo_chat::replica::{Ack, Batch, Heartbeat, Hello, Message, VoteGranted};
+use papo_chat::replica::{Ack, Batch, Copies, CopiesRequest, Heartbeat, Hello, Message, VoteGranted};
 use papo_protocol::PasswordHash;
-use papo_protocol::log::{Entry, Epoch, NameRef, Payload, Position, Text};
+use papo_protocol::log::{Entry, Epoch, Index, NameRef, Payload, Position, Text};
 use papo_protocol::operation::Field;
 
 /// Indices and epochs from here on are rejected: no log ever grows this far. The sum of two smaller ones still fits into the
@@ -45,6 +46,18 @@ pub(super) fn is_sound(message: &Message) -> bool {
         Message::TransferLeadership { epoch } => are_sane([*epoch]),
         Message::DiskRolledBack { known_durable } => are_sane([*known_durable]),
         Message::ExtentReply { durable, applied, .. } => are_sane([*durable, *applied]),
+        Message::CopiesRequest(CopiesRequest { range, epoch_ends, .. }) => {
+            is_a_run(range) && epoch_ends.iter().copied().all(is_a_position)
+        }
+        Message::Copies(Copies { matches_up_to, erased_up_to, found, .. }) => {
+            are_sane([*matches_up_to, *erased_up_to])
+                && is_a_run(&found.range)
+                && found.entries.is_sorted_by(|one, next| one.index() < next.index())
+                && found
+                    .entries
+                    .iter()
+                    .all(|copy| found.range.contains(&copy.index()) && is_an_entry(&copy.entry))
+        }
         Message::PreVote { .. }
         | Message::ExtentRequest { .. }
         | Message::ElectionOk { .. }
@@ -68,21 +81,29 @@ fn are_of(epoch: Epoch, previous: Position, entries: &[Arc<Entry>]) -> bool {
     follow(previous, entries) && entries.last().is_none_or(|last| last.epoch <= epoch)
 }
 
-/// Returns whether these are consecutive entries after `previous`. The bootstrap entry must be the first of its log, and no other.
+/// Returns whether these are consecutive entries after `previous`.
 fn follow(previous: Position, entries: &[Arc<Entry>]) -> bool {
     let mut end = previous;
     is_a_position(previous)
         && entries.iter().all(|entry| {
             let next = entry.position();
             let follows = next.index == end.index + 1 && next.epoch >= end.epoch;
-            let founds = matches!(entry.payload, Payload::Bootstrap(_));
             end = next;
-            follows
-                && is_a_position(next)
-                && founds == (next.index == 1)
-                && is_numbered(entry)
-                && has_fitting_bytes(entry)
+            follows && is_an_entry(entry)
         })
+}
+
+/// Returns whether an entry can be in a log. The bootstrap entry must be its first, and no other.
+fn is_an_entry(entry: &Entry) -> bool {
+    let founds = matches!(entry.payload, Payload::Bootstrap(_));
+    is_a_position(entry.position())
+        && founds == (entry.index == 1)
+        && is_numbered(entry)
+        && has_fitting_bytes(entry)
+}
+
+fn is_a_run(range: &RangeInclusive<Index>) -> bool {
+    *range.start() > 0 && !range.is_empty() && are_sane([*range.end()])
 }
 
 /// Returns whether only a chunk that belongs on the disks comes with bytes, and with all of them. The sender may have lost them.

@@ -152,6 +152,7 @@ pub(super) fn details(now: Now, replica: &Replica, live: &Live, about: &About) -
     details.clock = replica.clock_state(now).into();
     details.serving = about.is_serving;
     details.files = about.files.clone();
+    details.log = about.log.clone();
     details.disk_full = about.is_disk_full;
     details.folder_gone = about.is_folder_gone;
     details.set_aside = about.was_set_aside && chat.last_applied() == 0;

@@ -22,11 +22,9 @@ impl<B> ClientRequests<B> {
         token: RequestToken,
     ) -> Option<Outgoing<B>> {
         let mut report = self.workers.surveys.report_or_wait(now, replica, token)?.clone();
-        // The asker's right may have been withdrawn elsewhere. So it learns no places of the archive, and no ids of files.
+        // The asker's right may have been withdrawn elsewhere.
         if !self.knows_rights(now, replica) {
-            report.archives = None;
-            report.needs_operator.retain(|problem| problem.place.is_none() && problem.files.is_empty());
-            report.notes.clear();
+            papo_status::withhold(&mut report);
         }
         self.answer(now, replica, token, Ok(QueryReply::ClusterHealth(Box::new(report)).into()))
     }

@@ -414,6 +414,11 @@ impl<B> ClientRequests<B> {
             }
             Ok(Found::Answer(found)) => Ok(found),
             Err(ReadError::Bug) => return self.answer(now, replica, done.token, Err(BUG)),
+            Err(ReadError::DamagedEntry { index, .. }) => {
+                self.hold_read(now, replica, done.token, index);
+                return None;
+            }
+            Err(ReadError::Rebuilding) => return self.read_rebuilt_views(now, replica, done.token),
             Err(error) => Err(error),
         };
         let pending = self.pending.remove(&done.token)?;

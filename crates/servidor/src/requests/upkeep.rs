@@ -31,6 +31,7 @@ impl<B> ClientRequests<B> {
 
         answers.extend(self.answer_after_markers(now, replica));
         answers.extend(self.give_up_on_repair(now, replica));
+        answers.extend(self.release_reads(now, replica));
         answers.extend(self.give_up_on_bucket(now, replica));
         answers.extend(self.finish_survey(now, replica));
 

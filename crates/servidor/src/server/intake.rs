@@ -181,7 +181,10 @@ impl<N: Net> Server<N> {
         while let Ok(page) = self.log_pages.try_recv() {
             self.send_answer(Some(page));
         }
-        while let Ok(input) = self.log_reads.try_recv() {
+        // Reading on after a hole applies entries as fast as a catch-up does.
+        while !(self.replica.has_hole() && self.indexing.is_behind())
+            && let Ok(input) = self.log_reads.try_recv()
+        {
             if let Input::LogRead { entries, .. } = &input {
                 self.suspect(without_bytes(entries.iter().map(AsRef::as_ref)));
             }

@@ -10,7 +10,7 @@ use papo_protocol::log::Entry;
 use papo_protocol::voters::{DiskId, ServerName};
 use papo_protocol::wire::files::FilesRequest;
 use papo_service::{LogLimiter, LogLine};
-use papo_store::{ChunkThread, Examined};
+use papo_store::{Checked, ChunkThread, Examined};
 use papo_transport::{Frames, Net};
 use serde::{Deserialize, Serialize};
 
@@ -26,7 +26,7 @@ const SAVE_EVERY: Duration = Duration::from_secs(10);
 const COUNTING_SHARE: u32 = 100;
 
 pub(super) struct Mending {
-    thread: ChunkThread,
+    pub(super) thread: ChunkThread,
     pace: ReadPace<Job>,
     /// The chunks that other servidores have asked about in this turn.
     asked: Vec<ChunkId>,
@@ -55,8 +55,9 @@ struct Saved {
 
 impl Mending {
     pub(super) fn new(thread: ChunkThread, status: &Status, bucket: Option<&Bucket>) -> Self {
-        let stored =
-            thread.bookmark().and_then(|bytes| papo_protocol::codec::decode::<(DiskId, Saved)>(&bytes).ok());
+        let stored = thread
+            .bookmark(Checked::Files)
+            .and_then(|bytes| papo_protocol::codec::decode::<(DiskId, Saved)>(&bytes).ok());
         // The file stays when the log is set aside.
         let saved =
             stored.filter(|(disk, _)| *disk == status.me.disk).map(|(_, saved)| saved).unwrap_or_default();
@@ -227,6 +228,7 @@ impl<N: Net> Server<N> {
 
     pub(super) fn save_mending(&mut self) {
         self.mending.next_save = Instant::now() + SAVE_EVERY;
+        self.save_log_checks();
         let saved = Saved {
             bookmark: self.requests.workers.repair.repairer().bookmark(),
             bucket: self.mending.bucket.clone(),
@@ -234,7 +236,7 @@ impl<N: Net> Server<N> {
         if saved != self.mending.saved {
             let bytes = rmp_serde::to_vec(&(self.replica.me().disk, &saved))
                 .expect("writing to memory does not fail");
-            self.mending.thread.save_bookmark(bytes);
+            self.mending.thread.save_bookmark(Checked::Files, bytes);
             self.mending.saved = saved;
         }
     }
@@ -244,7 +246,8 @@ impl<N: Net> Server<N> {
             self.mending.bucket.trust();
         }
         let now = self.clocks.now();
-        let mut report = self.requests.asked_about_files(now, &mut self.replica, request);
+        let mut report = self.requests.asked_about_files(now, &mut self.replica, request.clone());
+        self.report_on_log(&request, &mut report);
         report.bucket_is_in_doubt = self.mending.bucket.is_in_doubt();
         let (time, clock) = self.requests.stamps(now, &self.replica);
         self.send_answer(Some(Outgoing::Direct { envelope, payload: report.encode(time, clock) }));

@@ -6,6 +6,7 @@ use papo_chat::replica::{FETCH_BYTES, Input, Message, Notice, Output, StepDownRe
 use papo_protocol::log::DiskWrite;
 use papo_protocol::wire::envelope::ToBroker;
 use papo_protocol::wire::publication::Tip;
+use papo_store::ReadError;
 use papo_transport::{Net, SocketId};
 
 use super::mending::without_bytes;
@@ -84,6 +85,7 @@ impl<N: Net> Server<N> {
                 self.writer.submit(id, write);
             }
             Output::ReadLog { read, from, count } => self.read_log(read, from, count),
+            Output::ExamineLog { read, range } => self.examine_log(read, range),
             Output::Answer { token, answer } => {
                 let now = self.clocks.now();
                 let answer = self.requests.decided(now, &mut self.replica, token, answer);
@@ -118,6 +120,7 @@ impl<N: Net> Server<N> {
                 }
                 self.requests.about.elections.note(self.clocks.now(), &self.replica, &notice);
                 self.notices.tell(&notice, &self.metrics);
+                self.take_repair_notice(&notice);
             }
         }
     }
@@ -125,6 +128,10 @@ impl<N: Net> Server<N> {
     fn read_log(&self, read: u64, from: u64, count: usize) {
         let (done, waker) = (self.log_reads_from.clone(), self.net.waker());
         self.reader.read(from, count, FETCH_BYTES, move |entries| {
+            if let Err(ReadError::DamagedEntry { index, .. }) = entries {
+                // The store's own report may arrive after the result.
+                drop(done.send(Input::Damaged(index..=index)));
+            }
             // After an error the result is empty: the entries are requested again, and the store reports the fault.
             let entries = entries.unwrap_or_default().into_iter().map(Arc::new).collect();
             if done.send(Input::LogRead { read, entries }).is_ok() {

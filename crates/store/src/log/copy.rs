@@ -1,35 +1,39 @@
 //! A copy of `log.db` without the zeros of erased texts, while it is being written.
 //!
 //! Like the log, it is only appended to, and erased in place, so it holds every text once (see [`words`]). Rows keep their stamps and
-//! checksums, by which the mark, the views and the search index recognise the log. Its journal is in memory: after a crash it is deleted.
+//! checksums, by which the mark, the views and the search index recognise the log. Rows that cannot be read leave holes. Its journal is in
+//! memory: after a crash it is deleted.
 
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
-use papo_protocol::log::{DiskWrite, Index};
+use papo_protocol::log::{DiskWrite, Index, Position};
 use rusqlite::types::Value;
 use rusqlite::{Connection, params_from_iter};
 
-use super::row::{self, COLUMNS};
+use super::readable::{self, unless_damaged};
+use super::row::{COLUMNS, Encoder, Stamp};
 use super::schema::{self, MIGRATIONS};
-use super::{values, words};
+use super::{repair, values, words};
 use crate::directory::{DataDir, create_subfolder};
 use crate::disk_error::DiskError;
 use crate::meta;
-use crate::sqlite::{self, signed};
+use crate::sqlite;
 
 /// The most that one step copies. Writes wait for a step.
-const STEP_ROWS: usize = 1024;
+const STEP_ROWS: Index = 1024;
 const STEP_BYTES: usize = 1 << 20;
 
 /// The copy. Dropping it deletes its file, unless that has become the log.
 #[derive(Debug)]
 pub(crate) struct LogCopy {
     connection: Connection,
-    /// The last entry that it has.
+    /// The last entry that it has, or has left out.
     pub(crate) last: Index,
     /// The bytes of texts that were erased after they were copied.
     pub(crate) erased_bytes: u64,
+    /// Whether it has left out an entry.
+    pub(crate) has_holes: bool,
     file: CopyFile,
 }
 
@@ -37,41 +41,48 @@ pub(crate) struct LogCopy {
 #[derive(Debug)]
 struct CopyFile(PathBuf);
 
-/// Checked rows of the log as the copy stores them, and all rows of `meta` if they reach the end of the log.
+/// Checked rows of the log as the copy stores them.
 #[derive(Debug, Default)]
 pub(crate) struct CopyStep {
     log: Vec<Vec<Value>>,
     meta: Vec<Vec<Value>>,
+    /// How far it has looked.
+    pub(crate) last: Index,
+    pub(crate) last_found: Option<Position>,
+    /// The first entry of each hole.
+    pub(crate) holes: Vec<Index>,
+    /// The highest of its rows.
+    pub(crate) stamp: Stamp,
 }
 
 impl CopyStep {
-    /// Reads some of the entries after `after` from a log that ends at `last`.
+    /// Reads some of the entries after `after`, and none after `last`.
     pub(crate) fn read(log: &Connection, after: Index, last: Index) -> Result<Self, DiskError> {
-        let mut step = Self::default();
-        let mut select =
-            log.prepare_cached(&format!("SELECT {COLUMNS} FROM log WHERE idx > ?1 ORDER BY idx"))?;
-        let mut rows = select.query([signed(after)])?;
-        let mut bytes = 0;
-        for index in after + 1..=last {
-            if step.log.len() >= STEP_ROWS || bytes >= STEP_BYTES {
-                return Ok(step);
-            }
-            let missing = || DiskError::damaged(format!("entry {index} is missing"));
-            let row = rows.next()?.ok_or_else(missing)?;
-            let mut decoded = row::decode(row)?;
-            if decoded.entry.index != index {
-                return Err(missing());
-            }
+        let (mut step, mut bytes, mut next) = (Self::default(), 0, after + 1);
+        let end = readable::walk(log, next..=last.min(after + STEP_ROWS), |row, mut decoded| {
             let mut kept = Vec::new();
-            words::encode(&decoded.entry.take_plaintexts(), &mut kept);
-            let mut columns = columns_of(row)?;
-            *columns.last_mut().expect("the words are the last column") = Value::Blob(kept);
-            step.log.push(columns);
-            bytes += decoded.size;
-        }
-        let mut select = log.prepare_cached("SELECT key, value, crc FROM meta")?;
-        step.meta = select.query_map([], columns_of)?.collect::<Result<_, _>>()?;
-        Ok(step)
+            if decoded.is_whole {
+                words::encode(&decoded.entry.take_plaintexts(), &mut kept);
+            } else {
+                // Some of them may be good.
+                kept.extend(row.get_ref("words")?.as_bytes().unwrap_or_default());
+            }
+            let lasting = (0..row.as_ref().column_count() - 1).map(|column| row.get(column));
+            step.log.push(lasting.chain([Ok(Value::Blob(kept))]).collect::<Result<_, _>>()?);
+            step.holes.extend((decoded.entry.index > next).then_some(next));
+            (step.last_found, step.stamp) = (Some(decoded.entry.position()), step.stamp.max(decoded.stamp));
+            (next, bytes) = (decoded.entry.index + 1, bytes + decoded.size);
+            Ok(bytes < STEP_BYTES)
+        })?;
+        step.holes.extend((end >= next).then_some(next));
+        Ok(Self { last: end, ..step })
+    }
+
+    /// Adds all rows of `meta`, for the last step.
+    pub(crate) fn read_values(&mut self, log: &Connection) -> Result<(), DiskError> {
+        let mut select = log.prepare_cached("SELECT key, value, crc FROM meta WHERE key != ?1")?;
+        self.meta = select.query_map([values::UNTIDY.name], columns_of)?.collect::<Result<_, _>>()?;
+        Ok(())
     }
 }
 
@@ -82,7 +93,7 @@ fn columns_of(row: &rusqlite::Row<'_>) -> rusqlite::Result<Vec<Value>> {
 impl LogCopy {
     /// Creates an empty copy of `log`.
     pub(crate) fn create(dir: &DataDir, log: &Connection) -> Result<Self, DiskError> {
-        if meta::get(log, &values::MIGRATED)?.is_some() {
+        if unless_damaged(meta::get(log, &values::MIGRATED))?.flatten().is_some() {
             return Err(io::Error::other("a later release has added to its tables").into());
         }
         let original = fs::symlink_metadata(dir.log())?;
@@ -96,7 +107,7 @@ impl LogCopy {
         let mut connection = sqlite::create_disposable(&file.0)?;
         fs::set_permissions(&file.0, original.permissions())?;
         schema::migrate(&mut connection, 0, MIGRATIONS)?;
-        Ok(Self { connection, last: 0, erased_bytes: 0, file })
+        Ok(Self { connection, last: 0, erased_bytes: 0, has_holes: false, file })
     }
 
     /// Stores a step that was read after [`LogCopy::last`], and syncs it.
@@ -111,8 +122,13 @@ impl LogCopy {
             }
         }
         transaction.commit()?;
-        self.last += step.log.len() as Index;
+        self.last = step.last;
+        self.has_holes |= !step.holes.is_empty();
         Ok(())
+    }
+
+    pub(crate) const fn connection(&self) -> &Connection {
+        &self.connection
     }
 
     /// Repeats what `writes` have done to entries that are already copied.
@@ -121,12 +137,19 @@ impl LogCopy {
         for write in writes {
             match write {
                 DiskWrite::Append { after, .. } if *after < self.last => {
-                    words::truncate(&transaction, *after)?;
+                    words::truncate(&transaction, *after, words::NEIGHBOURS)?;
                     self.last = *after;
                 }
                 DiskWrite::Erase(what) => self.erased_bytes += words::erase(&transaction, *what)?.bytes,
+                DiskWrite::Repair(entries) => {
+                    let copied = entries.partition_point(|entry| entry.index <= self.last);
+                    repair::store(&transaction, &mut Encoder::default(), &entries[..copied])?;
+                }
                 // Later steps copy these.
-                DiskWrite::Append { .. } | DiskWrite::Vote(_) | DiskWrite::ReplaceDiskId(_) => {}
+                DiskWrite::Append { .. }
+                | DiskWrite::Vote(_)
+                | DiskWrite::ReplaceDiskId(_)
+                | DiskWrite::NoteDamage(_) => {}
             }
         }
         Ok(transaction.commit()?)

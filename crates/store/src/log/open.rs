@@ -8,11 +8,12 @@ use std::fs;
 use std::path::Path;
 
 use papo_protocol::CLUSTER_VERSION;
-use papo_protocol::log::{Position, Vote};
+use papo_protocol::log::{ClusterId, DamageRecord, Position, Vote};
 use papo_protocol::voters::DiskId;
 use rusqlite::{Connection, OptionalExtension};
 
-use super::reader::last;
+use super::readable::unless_damaged;
+use super::reader::{last, row_at};
 use super::row::Stamp;
 use super::schema::{self, MIGRATIONS, Migration};
 use super::values;
@@ -21,6 +22,7 @@ use crate::disk_error::DiskError;
 use crate::error::OpenError;
 use crate::mark::Mark;
 use crate::meta;
+use crate::note::{Note, cluster_of};
 use crate::sqlite::{self, Durability};
 
 /// `log.db`, open for writing, and what was found in it.
@@ -40,6 +42,8 @@ pub(crate) struct LogHeader {
     pub(crate) last: Position,
     pub(crate) stamp: Stamp,
     pub(crate) peers: Vec<(String, String)>,
+    pub(crate) damage: DamageRecord,
+    pub(crate) cluster: Option<ClusterId>,
 }
 
 /// Opens the log of a data directory, or creates it if there is none.
@@ -62,7 +66,11 @@ fn open_with(dir: &DataDir, migrations: &[Migration]) -> Result<OpenLog, OpenErr
     if version < schema::latest(migrations) {
         schema::migrate(&mut connection, version, migrations).map_err(explain)?;
     }
-    let found = look(&connection).map_err(explain)?;
+    let mut found = look(&connection).map_err(explain)?;
+    if found.cluster.is_none() && found.last.index > 0 {
+        found.cluster =
+            Note::read(&dir.note()).filter(|note| note.disk == found.disk).and_then(|note| note.cluster);
+    }
     let mark =
         Mark::open(&dir.mark(), found.stamp.batch).map_err(|error| OpenError::io(&dir.mark(), error))?;
     Ok(OpenLog { connection, mark, is_new, found })
@@ -79,6 +87,7 @@ fn create(dir: &DataDir, migrations: &[Migration]) -> Result<(), DiskError> {
         remove(leftover)?;
     }
     remove(&dir.mark())?;
+    remove(&dir.note())?;
     dir.snapshot().discard();
     let mut connection = sqlite::create(&unfinished)?;
     schema::migrate(&mut connection, 0, migrations)?;
@@ -90,14 +99,14 @@ fn create(dir: &DataDir, migrations: &[Migration]) -> Result<(), DiskError> {
     Ok(())
 }
 
-fn remove(path: &Path) -> Result<(), DiskError> {
+pub(super) fn remove(path: &Path) -> Result<(), DiskError> {
     match fs::remove_file(path) {
         Err(error) if error.kind() != std::io::ErrorKind::NotFound => Err(error.into()),
         _ => Ok(()),
     }
 }
 
-fn draw_disk_id() -> DiskId {
+pub(super) fn draw_disk_id() -> DiskId {
     // 0 is excluded, because it looks like "none".
     DiskId(getrandom::u64().expect("the system has random numbers").max(1))
 }
@@ -120,7 +129,9 @@ fn inspect(dir: &DataDir, migrations: &[Migration]) -> Result<u32, OpenError> {
     let batch = if migrated < schema::latest(migrations) {
         batch_before_migration(&connection).map_err(explain)?
     } else {
-        look(&connection).map_err(explain)?.stamp.batch
+        let found = look(&connection).map_err(explain)?;
+        check_note(dir, &found).map_err(explain)?;
+        found.stamp.batch
     };
     match Mark::read(&dir.mark()).map_err(|error| OpenError::new(&dir.mark(), &error))? {
         Some(durable) if durable > batch => Err(explain(DiskError::damaged(format!(
@@ -134,6 +145,18 @@ fn inspect(dir: &DataDir, migrations: &[Migration]) -> Result<u32, OpenError> {
             Ok(migrated)
         }
     }
+}
+
+/// The note shows more than the mark: the loss of some rows of the last batch, or of a vote.
+fn check_note(dir: &DataDir, found: &LogHeader) -> Result<(), DiskError> {
+    let Some(note) = Note::read(&dir.note()).filter(|note| note.disk == found.disk) else { return Ok(()) };
+    if note.shows_more_than(found.stamp.batch, found.last, found.vote.epoch) {
+        let (had, has) = (note.last.index, found.last.index);
+        return Err(DiskError::damaged(format!(
+            "it had {had} entries, and has {has}: its end, or its WAL, was lost"
+        )));
+    }
+    Ok(())
 }
 
 /// The number of the last batch. Whole rows cannot be read yet, since they may lack today's columns.
@@ -165,12 +188,18 @@ pub(super) fn check_structure(connection: &Connection) -> Result<(), DiskError> 
 fn look(connection: &Connection) -> Result<LogHeader, DiskError> {
     let last = last(connection)?;
     let by_entry = last.as_ref().map(|last| last.stamp).unwrap_or_default();
+    let last = last.map(|last| last.entry.position()).unwrap_or_default();
+    let stamp = by_entry.max(meta::require(connection, &values::STAMP)?);
+    let first = unless_damaged(row_at(connection, 1))?.flatten();
     Ok(LogHeader {
         disk: meta::require(connection, &values::DISK)?,
         vote: values::vote(connection)?,
-        last: last.map(|last| last.entry.position()).unwrap_or_default(),
-        stamp: by_entry.max(meta::require(connection, &values::STAMP)?),
+        last,
+        // Other entries may come in the place of a lost end.
+        stamp: Stamp { committed: stamp.committed.min(last.index), ..stamp },
         peers: meta::get(connection, &values::PEERS)?.unwrap_or_default(),
+        damage: meta::get(connection, &values::DAMAGE)?.unwrap_or_default(),
+        cluster: first.and_then(|first| cluster_of(&first.entry.payload)),
     })
 }
 

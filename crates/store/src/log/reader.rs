@@ -1,11 +1,13 @@
+use std::ops::RangeInclusive;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use papo_protocol::log::{Blob, Entry, Epoch, Index, Position};
-use rusqlite::{Connection, OptionalExtension};
+use papo_protocol::log::{Blob, Entry, Epoch, Findings, Index, Position};
+use rusqlite::Connection;
 
 use super::chunks::{Chunks, has_file};
 use super::connections::ReadConnection;
+use super::readable::{self, unless_damaged};
 use super::row::{self, COLUMNS, Decoded};
 use crate::directory::DataDir;
 use crate::disk_error::DiskError;
@@ -58,7 +60,7 @@ impl LogReader {
     }
 
     /// Returns consecutive entries from `from` on, with their bytes: at most `max_entries`, and no more than fit in `max_bytes`, but at least one if there is
-    /// one. An entry whose file is missing, damaged or unreadable comes without its bytes.
+    /// one. They end before a damaged entry, unless that is the first. An entry whose file is missing, damaged or unreadable comes without its bytes.
     ///
     /// # Errors
     /// When the file is damaged or cannot be read.
@@ -101,7 +103,22 @@ impl LogReader {
             }
             fits
         });
-        self.explain(walked).map(|()| entries)
+        match walked {
+            Err(DiskError::DamagedEntry(..)) if !entries.is_empty() => Ok(entries),
+            walked => self.explain(walked).map(|()| entries),
+        }
+    }
+
+    /// Returns what the disk, and not SQLite's cache, has of the first entries of `range`: about `max_bytes`, without the bytes of chunks.
+    ///
+    /// # Errors
+    /// If the file cannot be read. Damage is no error.
+    pub fn examine(&self, range: RangeInclusive<Index>, max_bytes: usize) -> Result<Findings, ReadError> {
+        self.explain(self.connection.with(|connection| {
+            connection.execute_batch("PRAGMA shrink_memory")?;
+            let _snapshot = connection.unchecked_transaction()?;
+            readable::findings(connection, range, max_bytes)
+        }))
     }
 
     /// Passes every entry from `from` on to `each`, in order, and returns the position of the last; the default if there is none. A scan
@@ -148,7 +165,12 @@ impl LogReader {
     /// The bytes of an entry that has a file; `None` if it was erased or dropped after it was read.
     pub(crate) fn bytes(&self, entry: &Entry) -> Result<Option<Blob>, DiskError> {
         match self.dir.read_chunk(entry) {
-            Err(_) if self.entry(entry.index)?.as_ref() != Some(entry) => Ok(None),
+            Err(_)
+                if unless_damaged(self.entry(entry.index))?
+                    .is_some_and(|now| now.as_ref() != Some(entry)) =>
+            {
+                Ok(None)
+            }
             read => read.map(Some),
         }
     }
@@ -157,24 +179,26 @@ impl LogReader {
     pub(crate) fn remove_leftovers(&self, committed: Index) -> Result<(), DiskError> {
         let dropped =
             self.connection.with(|connection| crate::meta::get(connection, &super::values::DROPPED))?;
+        let damage =
+            self.connection.with(|connection| crate::meta::get(connection, &super::values::DAMAGE))?;
+        let owed = damage.unwrap_or_default().owed.index;
         let mut leftovers = Vec::new();
         for position in self.chunks.after(committed)?.into_iter().chain(dropped.unwrap_or_default()) {
-            if !self
-                .entry(position.index)?
-                .is_some_and(|entry| entry.position() == position && has_file(&entry))
-            {
-                leftovers.push(position);
-            }
+            // The file of an entry that is damaged, or was cut off, may be the last good copy.
+            let is_needed = match unless_damaged(self.entry(position.index))? {
+                Some(Some(entry)) => entry.position() == position && has_file(&entry),
+                Some(None) => position.index <= owed,
+                None => true,
+            };
+            leftovers.extend((!is_needed).then_some(position));
         }
         Ok(self.chunks.remove(leftovers)?)
     }
 
     /// The checksum of the entry at `index`, if there is one. It distinguishes this log from others.
     pub(crate) fn checksum(&self, index: Index) -> Result<Option<u32>, DiskError> {
-        self.connection.with(|connection| {
-            let mut statement = connection.prepare_cached("SELECT crc FROM log WHERE idx = ?1")?;
-            Ok(statement.query_row([signed(index)], |row| row.get(0)).optional()?)
-        })
+        self.connection
+            .with(|connection| at(connection, index, |row| row::decode_partly(row).and(Ok(row.get("crc")?))))
     }
 
     pub(crate) fn dir(&self) -> &Arc<DataDir> {
@@ -209,23 +233,23 @@ impl LogReader {
             snapshot.prepare_cached(&format!("SELECT {COLUMNS} FROM log WHERE idx >= ?1 ORDER BY idx"))?;
         let mut rows = statement.query([signed(from)])?;
         let mut next = from;
-        while let Some(row) = rows.next()? {
-            let row = row::decode(row)?;
-            if row.entry.index != next {
-                return Err(DiskError::damaged(format!("entry {next} is missing")));
+        let mut read = || {
+            while let Some(row) = rows.next()? {
+                let row = row::decode(row)?;
+                if row.entry.index != next {
+                    return Err(missing());
+                }
+                next += 1;
+                if !each(row) {
+                    return Ok(());
+                }
             }
-            next += 1;
-            if !each(row) {
-                return Ok(());
-            }
-        }
-        match last(&snapshot)? {
-            Some(last) if last.entry.index >= next => {
-                return Err(DiskError::damaged(format!("entry {next} is missing")));
-            }
-            _ => {}
-        }
-        Ok(())
+            // A damaged page can end a scan early.
+            let last = unless_damaged(last(&snapshot))?.flatten();
+            if last.is_some_and(|last| last.entry.index >= next) { Err(missing()) } else { Ok(()) }
+        };
+        let read = read();
+        read.map_err(|error| error.of_entry(next))
     }
 
     fn explain<T>(&self, result: Result<T, DiskError>) -> Result<T, ReadError> {
@@ -235,26 +259,52 @@ impl LogReader {
 
 /// The entry at `index`, if there is one.
 pub(crate) fn entry_at(connection: &Connection, index: Index) -> Result<Option<Entry>, DiskError> {
-    let mut statement = connection.prepare_cached(&format!("SELECT {COLUMNS} FROM log WHERE idx = ?1"))?;
-    let mut rows = statement.query([signed(index)])?;
-    Ok(rows.next()?.map(row::decode).transpose()?.map(|row| row.entry))
+    at(connection, index, |row| Ok(row::decode(row)?.entry))
 }
 
-/// The positions of the entries after `after` that have a file.
+/// The row at `index`, even if its words are damaged.
+pub(super) fn row_at(connection: &Connection, index: Index) -> Result<Option<Decoded>, DiskError> {
+    at(connection, index, row::decode_partly)
+}
+
+/// Reads the row at `index`. Returns `None` only beyond the end of the log, because a hole is damage.
+fn at<T>(
+    connection: &Connection,
+    index: Index,
+    read: impl FnOnce(&rusqlite::Row<'_>) -> Result<T, DiskError>,
+) -> Result<Option<T>, DiskError> {
+    if index == 0 {
+        return Ok(None);
+    }
+    let mut select =
+        connection.prepare_cached(&format!("SELECT {COLUMNS} FROM log WHERE idx >= ?1 ORDER BY idx"))?;
+    let mut rows = select.query([signed(index)])?;
+    let found = rows.next().map_err(DiskError::from).and_then(|row| match row {
+        Some(row) if row.get::<_, Index>(0)? != index => Err(missing()),
+        row => row.map(read).transpose(),
+    });
+    found.map_err(|error| error.of_entry(index))
+}
+
+fn missing() -> DiskError {
+    DiskError::damaged("it is missing")
+}
+
+/// The positions of the entries after `after` that may have a file.
 pub(crate) fn chunks_after(connection: &Connection, after: Index) -> Result<Vec<Position>, DiskError> {
     let mut statement = connection.prepare_cached(&format!("SELECT {COLUMNS} FROM log WHERE idx > ?1"))?;
     let (mut rows, mut found) = (statement.query([signed(after)])?, Vec::new());
     while let Some(row) = rows.next()? {
-        let entry = row::decode(row)?.entry;
-        found.extend(has_file(&entry).then(|| entry.position()));
+        let entry = unless_damaged(row::decode_partly(row))?.map(|row| row.entry);
+        found.extend(entry.filter(|entry| entry.chunk().is_some()).map(|entry| entry.position()));
     }
     Ok(found)
 }
 
-/// The last row.
-pub(super) fn last(connection: &Connection) -> Result<Option<Decoded>, DiskError> {
+/// The last row, even if its words are damaged.
+pub(crate) fn last(connection: &Connection) -> Result<Option<Decoded>, DiskError> {
     let mut statement =
         connection.prepare_cached(&format!("SELECT {COLUMNS} FROM log ORDER BY idx DESC LIMIT 1"))?;
     let mut rows = statement.query([])?;
-    rows.next()?.map(row::decode).transpose()
+    rows.next()?.map(row::decode_partly).transpose()
 }

@@ -8,7 +8,7 @@
 use papo_protocol::clock::{Lamport, WallTime};
 use papo_protocol::codec::{decode_body, encode_body};
 use papo_protocol::log::{Entry, Index};
-use rusqlite::Row;
+use rusqlite::{Row, Statement};
 use serde::{Deserialize, Serialize};
 
 use super::words;
@@ -43,6 +43,29 @@ impl Encoder {
         let crc = checksum([entry.index, entry.epoch, entry.lamport.get(), time], stamp, &self.body);
         Encoded { body: &self.body, crc, words: &self.words }
     }
+
+    /// Stores the row of `entry` by a statement that takes all [`COLUMNS`].
+    pub(crate) fn put(
+        &mut self,
+        statement: &mut Statement<'_>,
+        entry: &Entry,
+        stamp: Stamp,
+    ) -> Result<(), DiskError> {
+        let Encoded { body, crc, words } = self.encode(entry, stamp);
+        let (lamport, time) = (entry.lamport.get(), entry.time.as_nanos());
+        statement.execute((
+            entry.index,
+            entry.epoch,
+            lamport,
+            time,
+            stamp.batch,
+            stamp.committed,
+            body,
+            crc,
+            words,
+        ))?;
+        Ok(())
+    }
 }
 
 /// Data in each row that is not part of the entry.
@@ -68,32 +91,42 @@ pub(crate) struct Decoded {
     pub(crate) stamp: Stamp,
     /// The size of its body and its words in bytes.
     pub(crate) size: usize,
+    /// False if some of its words are damaged. The entry lacks those.
+    pub(crate) is_whole: bool,
+}
+
+impl Decoded {
+    /// Fails unless all its words are there.
+    pub(crate) fn whole(self) -> Result<Self, DiskError> {
+        if self.is_whole { Ok(self) } else { Err(DiskError::damaged("its words are not what was written")) }
+    }
 }
 
 /// Decodes a row of [`COLUMNS`].
 pub(crate) fn decode(row: &Row<'_>) -> Result<Decoded, DiskError> {
+    decode_partly(row)?.whole()
+}
+
+/// The same, but damaged words are only left out.
+pub(crate) fn decode_partly(row: &Row<'_>) -> Result<Decoded, DiskError> {
     let (index, epoch, lamport, time): (u64, u64, u64, i64) =
         (row.get(0)?, row.get(1)?, row.get(2)?, row.get(3)?);
     let stamp = Stamp { batch: row.get(4)?, committed: row.get(5)? };
     let (body, crc, words) = (row.get_ref(6)?, row.get::<_, u32>(7)?, row.get_ref(8)?);
     let undecodable =
-        |why: &dyn std::fmt::Display| DiskError::damaged(format!("entry {index} cannot be decoded: {why}"));
+        |why: &dyn std::fmt::Display| DiskError::damaged(format!("it cannot be decoded: {why}"));
     let body = body.as_blob().map_err(|error| undecodable(&error))?;
     if checksum([index, epoch, lamport, time.cast_unsigned()], stamp, body) != crc {
-        return Err(DiskError::damaged(format!(
-            "entry {index} is not what was written: its checksum differs"
-        )));
+        return Err(DiskError::damaged("its checksum differs"));
     }
     let (author, is_authenticated, request_id, payload) =
         decode_body(body).map_err(|error| undecodable(&error))?;
     let lamport = Lamport::try_from(lamport).map_err(|error| undecodable(&error))?;
     let time = WallTime::from_nanos(time);
     let mut entry = Entry { index, epoch, lamport, time, author, is_authenticated, request_id, payload };
-    let words = words.as_blob().map_err(|error| undecodable(&error))?;
-    if !entry.restore_plaintexts(words::decode(words).map_err(|error| undecodable(&error))?) {
-        return Err(DiskError::damaged(format!("entry {index} is not what was written: its words differ")));
-    }
-    Ok(Decoded { entry, stamp, size: body.len() + words.len() })
+    let words = words.as_bytes().unwrap_or_default();
+    let is_whole = words::decode(words).is_ok_and(|plaintexts| entry.restore_plaintexts(plaintexts));
+    Ok(Decoded { entry, stamp, size: body.len() + words.len(), is_whole })
 }
 
 fn checksum([index, epoch, lamport, time]: [u64; 4], stamp: Stamp, body: &[u8]) -> u32 {

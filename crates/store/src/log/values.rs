@@ -1,6 +1,6 @@
 //! The values in `log.db` besides the log.
 
-use papo_protocol::log::{Epoch, Index, Position, Vote};
+use papo_protocol::log::{DamageRecord, Epoch, Index, Position, Vote};
 use papo_protocol::voters::{DiskId, ServerName};
 use rusqlite::Connection;
 
@@ -25,6 +25,11 @@ pub(crate) const PEERS: Key<Vec<(String, String)>> = Key::new("peers");
 
 /// The chunks that were last dropped from the end of the log. A crash may have left their files.
 pub(crate) const DROPPED: Key<Vec<Position>> = Key::new("dropped");
+
+/// What the replica must remember of damage.
+pub(crate) const DAMAGE: Key<DamageRecord> = Key::new("damage");
+/// Present if damage or its repair may have left texts where no erasure reaches them.
+pub(crate) const UNTIDY: Key<bool> = Key::new("untidy");
 
 /// Reads the stored vote.
 pub(crate) fn vote(connection: &Connection) -> Result<Vote, DiskError> {

@@ -8,8 +8,11 @@
 use papo_protocol::log::{EntryPlaintexts, ErasableData, Index, Position, Salt, SaltedPlaintext};
 use rusqlite::{Connection, params};
 
+use super::readable::unless_damaged;
 use super::row::{self, COLUMNS};
+use super::values;
 use crate::disk_error::DiskError;
+use crate::meta;
 use crate::sqlite::signed;
 
 /// Stands in place of the salt of an erased text. No random salt has this value.
@@ -17,7 +20,7 @@ const ERASED: Salt = Salt([0; 16]);
 
 /// More entries than SQLite may move before a cut: it merges the page of the cut with up to two pages before it, and none holds a hundred
 /// entries.
-const NEIGHBOURS: Index = 1000;
+pub(crate) const NEIGHBOURS: Index = 1000;
 
 /// The words of an entry as they are stored: a salt and a text for each of its texts.
 pub(super) fn encode(words: &EntryPlaintexts, stored: &mut Vec<u8>) {
@@ -30,9 +33,11 @@ pub(super) fn encode(words: &EntryPlaintexts, stored: &mut Vec<u8>) {
 
 /// Decodes stored words. Their hashes show whether they belong to the entry.
 pub(super) fn decode(stored: &[u8]) -> Result<EntryPlaintexts, rmp_serde::decode::Error> {
-    let pairs: Vec<(Salt, &str)> = rmp_serde::from_slice(stored)?;
-    let words =
-        |(salt, text): (Salt, &str)| (salt != ERASED).then(|| SaltedPlaintext { salt, text: text.into() });
+    // As bytes, so that one damaged text does not cost the others.
+    let pairs: Vec<(Salt, &[u8])> = rmp_serde::from_slice(stored)?;
+    let words = |(salt, text): (Salt, &[u8])| {
+        (salt != ERASED).then(|| SaltedPlaintext { salt, text: String::from_utf8_lossy(text).into() })
+    };
     Ok(pairs.into_iter().map(words).collect())
 }
 
@@ -43,22 +48,46 @@ pub(crate) struct Erasure {
     pub(crate) chunk: Option<Position>,
     /// How many bytes of texts have become zeros.
     pub(crate) bytes: u64,
+    /// Whether the row was damaged or missing.
+    pub(crate) met_damage: bool,
 }
 
-/// Erases `what`, if its entry is there.
+/// Erases `what`, if its entry is there. After an error, its page cannot be reached, and the transaction must be rolled back.
 pub(crate) fn erase(connection: &Connection, what: ErasableData) -> Result<Erasure, DiskError> {
     let index = what.index();
     let mut select = connection.prepare_cached(&format!("SELECT {COLUMNS} FROM log WHERE idx = ?1"))?;
     let mut rows = select.query([signed(index)])?;
-    let Some(row) = rows.next()? else { return Ok(Erasure::default()) };
-    let mut entry = row::decode(row)?.entry;
-    let stored: Vec<u8> = row.get("words")?;
+    let Some(row) = rows.next()? else { return Ok(Erasure { met_damage: true, ..Erasure::default() }) };
+    let decoded = unless_damaged(row::decode_partly(row))?;
+    let stored = row.get_ref("words")?.as_bytes().unwrap_or_default().to_vec();
     drop(rows);
+    let is_whole = decoded.as_ref().is_some_and(|decoded| decoded.is_whole);
+    let mut entry =
+        decoded.map(|decoded| decoded.entry).filter(|entry| is_whole || entry.has_no_text_besides(what));
+    if !is_whole {
+        meta::put(connection, &values::UNTIDY, &true)?;
+    }
+    // Nobody can tell which of the damaged words are meant. A repair brings back the others.
+    let Some(entry) = &mut entry else {
+        return blank(connection, index).map(|()| Erasure { met_damage: true, ..Erasure::default() });
+    };
     entry.erase(what);
     let chunk = entry.chunk().filter(|chunk| chunk.digest().is_none()).map(|_| entry.position());
-    let overwritten = overwrite(&stored, &entry.take_plaintexts());
-    put(connection, index, &overwritten)?;
-    Ok(Erasure { chunk, bytes: erased_bytes(&overwritten) - erased_bytes(&stored) })
+    let mut left = Vec::new();
+    if is_whole {
+        left = overwrite(&stored, &entry.take_plaintexts());
+    } else {
+        encode(&entry.take_plaintexts(), &mut left);
+    }
+    put(connection, index, &left)?;
+    Ok(Erasure { chunk, bytes: erased_bytes(&left).saturating_sub(erased_bytes(&stored)), met_damage: false })
+}
+
+/// Overwrites all words of an entry, so that they count as damaged.
+pub(super) fn blank(connection: &Connection, index: Index) -> Result<(), DiskError> {
+    let sql = "UPDATE log SET words = zeroblob(octet_length(words)) WHERE idx = ?1";
+    connection.prepare_cached(sql)?.execute([signed(index)])?;
+    Ok(())
 }
 
 /// How many bytes of stored words are the zeros of erased texts. Damage is left to the reads that check the row.
@@ -69,7 +98,12 @@ pub(crate) fn erased_bytes(stored: &[u8]) -> u64 {
 
 /// Returns the stored words, and overwrites erased ones, which `left` lacks, with zeros.
 fn overwrite(stored: &[u8], left: &EntryPlaintexts) -> Vec<u8> {
-    let mut pairs: Vec<(Salt, String)> = rmp_serde::from_slice(stored).expect("it was decoded before");
+    let pairs: Vec<(Salt, &[u8])> = rmp_serde::from_slice(stored).expect("it was decoded before");
+    // The zeros of a text that was erased before may be damaged.
+    let text = |(salt, text): (Salt, &[u8])| {
+        (salt, String::from_utf8(text.into()).unwrap_or_else(|_| "\0".repeat(text.len())))
+    };
+    let mut pairs: Vec<(Salt, String)> = pairs.into_iter().map(text).collect();
     for ((salt, text), _) in pairs.iter_mut().zip(left).filter(|(_, left)| left.is_none()) {
         (*salt, *text) = (ERASED, "\0".repeat(text.len()));
     }
@@ -78,9 +112,9 @@ fn overwrite(stored: &[u8], left: &EntryPlaintexts) -> Vec<u8> {
 
 /// Deletes all entries after `after`.
 ///
-/// Their words are overwritten first. Those of their neighbours are overwritten too, while SQLite may move them, and then restored.
-pub(crate) fn truncate(connection: &Connection, after: Index) -> Result<(), DiskError> {
-    let first = signed(after.saturating_sub(NEIGHBOURS));
+/// Their words are overwritten first. Those of some [`NEIGHBOURS`] are overwritten too, while SQLite may move them, and then restored.
+pub(crate) fn truncate(connection: &Connection, after: Index, neighbours: Index) -> Result<(), DiskError> {
+    let first = signed(after.saturating_sub(neighbours));
     let neighbours: Vec<(Index, Vec<u8>)> = connection
         .prepare_cached("SELECT idx, words FROM log WHERE idx > ?1 AND idx <= ?2")?
         .query_map([first, signed(after)], |row| Ok((row.get(0)?, row.get(1)?)))?

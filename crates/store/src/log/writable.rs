@@ -92,6 +92,9 @@ fn replace_closed(copy: &mut Option<LogCopy>, dir: &DataDir) -> Result<Replaceme
         return Ok(Replacement::InUse);
     }
     dir.sync()?;
+    if copy.as_ref().is_some_and(|copy| copy.has_holes) {
+        dir.keep_damaged_log();
+    }
     let old = File::open(&path)?;
     if let Err(error) = copy.take().expect("there is a complete copy").replace(&path) {
         return Ok(Replacement::Failed(error));

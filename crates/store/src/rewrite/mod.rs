@@ -1,4 +1,4 @@
-//! Gives the room of erased texts back, by rewriting the log into a fresh file.
+//! Rewrites the log into a fresh file. That gives the room of erased texts back, and leaves damaged pages behind.
 //!
 //! Rows must not shrink in place (see [`words`](crate::log::words)). So the writer's thread fills a [`LogCopy`] in small steps between its
 //! batches, repeats their erasures and truncations in it, and [replaces](WritableLog::replace) the log once the copy has caught up. No
@@ -9,6 +9,7 @@
 mod tally;
 
 use std::sync::Arc;
+use std::sync::atomic::Ordering::Relaxed;
 use std::time::{Duration, Instant};
 
 use papo_protocol::log::{DiskWrite, Index};
@@ -19,8 +20,9 @@ use crate::directory::{DataDir, LOG_RESERVE, free_bytes};
 use crate::disk_error::DiskError;
 use crate::event::Reporter;
 use crate::log::copy::{CopyStep, LogCopy};
+use crate::log::values;
 use crate::log::writable::{Replacement, WritableLog};
-use crate::sqlite;
+use crate::{meta, sqlite};
 
 /// A rewrite is due when erased texts take one in this many bytes of the log. So it copies at most seven bytes for each that it frees.
 const ERASED_SHARE: u64 = 8;
@@ -51,6 +53,10 @@ pub struct RewriteStatus {
     pub completed: u64,
     /// How many were given up.
     pub abandoned: u64,
+    /// Whether a repair or an erasure waits for a rewrite, because it has met a damaged page.
+    pub is_urgent: bool,
+    /// Whether the folder [`DAMAGED`](crate::DAMAGED) keeps an earlier file of the log, which had more rows.
+    pub keeps_damaged_log: bool,
 }
 
 /// The part of the writer's thread that rewrites the log.
@@ -73,6 +79,7 @@ pub(crate) struct Rewriter {
 
 impl Rewriter {
     pub(crate) fn new(dir: Arc<DataDir>, reporter: Reporter) -> Self {
+        let status = RewriteStatus { keeps_damaged_log: dir.has_damaged_log(), ..RewriteStatus::default() };
         Self {
             copy: None,
             tally: Tally::default(),
@@ -81,8 +88,8 @@ impl Rewriter {
             retry: FIRST_RETRY,
             is_busy: false,
             began: Instant::now(),
-            status: RewriteStatus::default(),
-            published: Arc::default(),
+            status,
+            published: Arc::new(Mutex::new(status)),
             reporter,
             dir,
         }
@@ -111,6 +118,12 @@ impl Rewriter {
 
     pub(crate) const fn has_copy(&self) -> bool {
         self.copy.is_some()
+    }
+
+    pub(crate) fn discard_damaged_log(&mut self) {
+        self.dir.discard_damaged_log();
+        self.status.keeps_damaged_log = false;
+        self.publish();
     }
 
     /// Deletes the copy.
@@ -147,7 +160,17 @@ impl Rewriter {
             return self.tally.step(connection);
         }
         let Some(copy) = &mut self.copy else { return self.begin_if_due(connection) };
-        let step = CopyStep::read(connection, copy.last, last)?;
+        let mut step = CopyStep::read(connection, copy.last, last)?;
+        for hole in &step.holes {
+            self.reporter.fail(&self.dir.log(), &DiskError::DamagedEntry(*hole, "it is missing".to_owned()));
+        }
+        if step.last == last {
+            // A copy that ended early would pass for all that was acknowledged.
+            if last > copy.last && step.last_found.is_none_or(|found| found.index < last) {
+                return Err(DiskError::damaged("its last entry cannot be read"));
+            }
+            step.read_values(connection)?;
+        }
         match copy.append(&step) {
             Ok(()) if copy.last == last => self.finish(log)?,
             Ok(()) => {}
@@ -159,7 +182,9 @@ impl Rewriter {
     fn begin_if_due(&mut self, log: &rusqlite::Connection) -> Result<(), DiskError> {
         let bytes = sqlite::size(log)?;
         let erased = self.tally.bytes;
-        let is_due = is_rewrite_due(erased, bytes);
+        let is_due = is_rewrite_due(erased, bytes)
+            || self.dir.has_damaged_page.load(Relaxed)
+            || meta::get(log, &values::UNTIDY)?.is_some();
         let needed = bytes.saturating_sub(erased) + LOG_RESERVE;
         let missing = if is_due { needed.saturating_sub(self.free_bytes()) } else { 0 };
         if missing > 0 && self.status.missing_bytes == 0 {
@@ -170,7 +195,7 @@ impl Rewriter {
             self.turn_end = None;
             return Ok(());
         }
-        tracing::info!(bytes, erased, "rewriting the log to free the room of erased texts");
+        tracing::info!(bytes, erased, "rewriting the log to free the room of erased texts, or after damage");
         self.began = Instant::now();
         self.retry = FIRST_RETRY;
         match LogCopy::create(&self.dir, log) {
@@ -189,7 +214,9 @@ impl Rewriter {
                 let after = sqlite::size(&log.get().connection)?;
                 tracing::info!(before, after, took = ?self.began.elapsed(), pause = ?paused.elapsed(), "log rewritten");
                 self.tally.bytes = erased_in_copy;
+                self.dir.has_damaged_page.store(false, Relaxed);
                 self.status.completed += 1;
+                self.status.keeps_damaged_log = self.dir.has_damaged_log();
                 self.turn_end = None;
             }
             Replacement::InUse => {
@@ -211,6 +238,7 @@ impl Rewriter {
 
     fn publish(&mut self) {
         self.status.erased_bytes = self.tally.bytes;
+        self.status.is_urgent = self.dir.has_damaged_page.load(Relaxed);
         self.status.copied = self.copy.as_ref().map(|copy| copy.last);
         *self.published.lock() = self.status;
     }

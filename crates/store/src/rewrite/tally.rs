@@ -6,6 +6,7 @@ use papo_protocol::log::Index;
 use rusqlite::Connection;
 
 use crate::disk_error::DiskError;
+use crate::log::readable::unless_damaged;
 use crate::log::words;
 use crate::sqlite::signed;
 
@@ -32,15 +33,22 @@ impl Tally {
         }
     }
 
-    /// Counts some more entries.
+    /// Counts some more entries. Damage ends the count, and the rewrite that it leads to frees everything.
     pub(super) fn step(&mut self, log: &Connection) -> Result<(), DiskError> {
+        if unless_damaged(self.count(log))?.is_none() {
+            self.counted = Index::MAX;
+        }
+        Ok(())
+    }
+
+    fn count(&mut self, log: &Connection) -> Result<(), DiskError> {
         let mut select = log.prepare_cached("SELECT idx, words FROM log WHERE idx > ?1 ORDER BY idx")?;
         let mut rows = select.query([signed(self.counted)])?;
         let last = self.counted + STEP_ROWS;
         let mut read = 0;
         while let Some(row) = rows.next()? {
             let stored: Vec<u8> = row.get(1)?;
-            self.counted = row.get(0)?;
+            self.counted = row.get::<_, Index>(0)?.max(self.counted + 1);
             self.bytes += words::erased_bytes(&stored);
             read += stored.len();
             if self.counted >= last || read >= STEP_BYTES {

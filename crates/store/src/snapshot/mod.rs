@@ -3,7 +3,6 @@
 //! The file `state` is replaced as a whole. It names blocks of request ids, each of which is a file that is written once.
 //! The core checks both when it reads them.
 
-mod check;
 mod thread;
 
 use std::collections::BTreeSet;
@@ -88,7 +87,7 @@ struct Source<'a> {
     log: &'a LogReader,
 }
 
-/// Errors are dropped here. The replay of the whole log, which follows, reports those of the log.
+/// Errors are dropped here. The replay of the whole log, which follows, finds those of the log.
 impl SnapshotSource for Source<'_> {
     fn entry(&self, index: Index) -> Option<Entry> {
         self.log.entry(index).ok()?

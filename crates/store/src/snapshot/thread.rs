@@ -1,25 +1,20 @@
-//! The thread that stores snapshots, and checks the log before them.
+//! The thread that stores snapshots.
 
 use std::fs::File;
 use std::io;
 use std::sync::Arc;
-use std::sync::mpsc::{Receiver, RecvTimeoutError, SyncSender, sync_channel};
+use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
 use std::thread::JoinHandle;
-use std::time::Duration;
 
 use papo_chat::replica::Snapshot;
-use papo_protocol::log::Index;
 
-use super::check::Check;
 use crate::directory::{DataDir, beside};
 use crate::event::Reporter;
-use crate::log::LogReader;
 use crate::writer::Removals;
 
 #[derive(Debug)]
 enum Job {
     Save(Snapshot),
-    Check(Index),
     End,
 }
 
@@ -55,22 +50,12 @@ impl Snapshots {
     pub fn sender(&self) -> SnapshotSender {
         self.sender.clone()
     }
-
-    /// Checks the entries up to `last` in the background. Damage stops the store, and removes the snapshot: the next start then
-    /// reads the whole log, and refuses it.
-    pub fn check_log(&self, last: Index) {
-        self.send(Job::Check(last));
-    }
-
-    fn send(&self, job: Job) {
-        // The thread ends early only after it has reported why.
-        let _ = self.sender.0.send(job);
-    }
 }
 
 impl Drop for Snapshots {
     fn drop(&mut self) {
-        self.send(Job::End);
+        // The thread has ended early only if it has panicked.
+        let _ = self.sender.0.send(Job::End);
         if let Some(thread) = self.thread.take() {
             // The panic hook has already reported a panic.
             let _ = thread.join();
@@ -81,40 +66,29 @@ impl Drop for Snapshots {
 /// The thread's state.
 pub(crate) struct SnapshotThread {
     pub(crate) dir: Arc<DataDir>,
-    pub(crate) log: LogReader,
     pub(crate) removals: Removals,
     pub(crate) reporter: Reporter,
 }
 
 impl SnapshotThread {
     fn run(self, jobs: &Receiver<Job>) {
-        let (mut check, mut has_warned) = (Check::up_to(0), false);
-        loop {
-            match jobs.recv_timeout(check.pause().unwrap_or(Duration::MAX)) {
-                Ok(Job::Save(snapshot)) => {
-                    let saved = self.save(&snapshot);
-                    if let Err(error) = &saved
-                        && !has_warned
-                    {
-                        tracing::warn!(%error, "cannot store a snapshot: the next start will take longer");
-                    }
-                    has_warned = saved.is_err();
-                }
-                Ok(Job::Check(last)) => check = Check::up_to(last),
-                Err(RecvTimeoutError::Timeout) => {
-                    if let Err(error) = check.step(&self.log) {
-                        self.dir.snapshot().discard();
-                        return self.reporter.fail_read(&error);
-                    }
-                }
-                Ok(Job::End) | Err(RecvTimeoutError::Disconnected) => return,
+        let mut has_warned = false;
+        while let Ok(Job::Save(snapshot)) = jobs.recv() {
+            let saved = self.save(&snapshot);
+            if let Err(error) = &saved
+                && !has_warned
+            {
+                tracing::warn!(%error, "cannot store a snapshot: the next start will take longer");
             }
+            has_warned = saved.is_err();
         }
     }
 
     fn save(&self, snapshot: &Snapshot) -> io::Result<()> {
-        // A start from the snapshot would not remove the chunks that were erased before it.
-        let are_removed = self.removals.wait() && self.dir.unerased_chunks.lock().is_empty();
+        // A start from the snapshot would not repeat the erasures before it.
+        let are_removed = self.removals.wait()
+            && self.dir.unerased_chunks.lock().is_empty()
+            && self.dir.unerased_texts.lock().is_empty();
         if !are_removed || self.reporter.has_failed() || self.dir.is_gone() {
             return Ok(());
         }

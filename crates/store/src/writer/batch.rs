@@ -8,13 +8,13 @@ use rusqlite::{Connection, Transaction, TransactionBehavior};
 
 use crate::disk_error::DiskError;
 use crate::log::chunks::has_file;
-use crate::log::{Encoded, Encoder, Stamp, chunks_after, values, version, words};
+use crate::log::{Encoder, Stamp, chunks_after, last, repair, values, version, words};
 use crate::meta;
 
 /// The end of the log, as of the last durable transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Tail {
-    pub(super) last: Index,
+    pub(super) last: Position,
     /// Each row carries the stamp of its transaction. If a transaction does not end with a row, `meta` holds its stamp. The later of the
     /// two is the current one, and no transaction has to write an extra page for it.
     pub(super) stamp: Stamp,
@@ -28,10 +28,16 @@ pub(super) struct Committed {
     pub(super) erased: Vec<Position>,
     /// How many bytes of texts were erased, by entry.
     pub(super) zeroed: Vec<(Index, u64)>,
+    /// The damaged entries that it has met.
+    pub(super) damaged: Vec<Index>,
+    /// The places among the writes of those that have met a damaged page.
+    pub(super) hindered: BTreeSet<usize>,
 }
 
 /// Stores `writes` and `peers` in one durable transaction. If it fails, nothing of it remains. The bytes of their chunks
 /// must be durable already.
+///
+/// Erasures and repairs that meet a damaged page are left out. SQLite commits nothing after such a page, so all begins again.
 pub(super) fn commit(
     connection: &mut Connection,
     encoder: &mut Encoder,
@@ -39,70 +45,75 @@ pub(super) fn commit(
     writes: &[DiskWrite],
     peers: Option<&[(String, String)]>,
 ) -> Result<Committed, DiskError> {
-    // An immediate transaction has the write lock from the start, so that only the disk can make it fail later.
-    let transaction = connection.transaction_with_behavior(TransactionBehavior::Immediate)?;
-    let stamp = Stamp { batch: tail.stamp.batch + 1, ..tail.stamp };
-    let (dropped, erased) = Default::default();
-    let mut batch = Batch {
-        transaction,
-        encoder,
-        last: tail.last,
-        stamp,
-        ends_with_own_entry: false,
-        dropped,
-        erased,
-        zeroed: Vec::new(),
-    };
-    for write in writes {
-        batch.write(write)?;
+    let mut hindered = BTreeSet::new();
+    'transaction: loop {
+        // An immediate transaction has the write lock from the start, so that only the disk can make it fail later.
+        let transaction = connection.transaction_with_behavior(TransactionBehavior::Immediate)?;
+        let stamp = Stamp { batch: tail.stamp.batch + 1, ..tail.stamp };
+        let (dropped, erased, zeroed, damaged) = Default::default();
+        let done = Committed {
+            tail: Tail { stamp, ..tail },
+            dropped,
+            erased,
+            zeroed,
+            damaged,
+            hindered: BTreeSet::new(),
+        };
+        let mut batch = Batch { transaction, encoder, ends_with_own_entry: false, done };
+        for (place, write) in writes.iter().enumerate() {
+            match batch.write(write, hindered.contains(&place)) {
+                Err(error) if error.is_corrupt() && hindered.insert(place) => continue 'transaction,
+                written => written?,
+            }
+        }
+        if let Some(peers) = peers {
+            meta::put(&batch.transaction, &values::PEERS, &peers.to_vec())?;
+        }
+        return Ok(Committed { hindered, ..batch.commit()? });
     }
-    if let Some(peers) = peers {
-        meta::put(&batch.transaction, &values::PEERS, &peers.to_vec())?;
-    }
-    batch.commit()
 }
 
 struct Batch<'a> {
     transaction: Transaction<'a>,
     encoder: &'a mut Encoder,
-    last: Index,
-    stamp: Stamp,
     ends_with_own_entry: bool,
-    dropped: BTreeSet<Position>,
-    erased: Vec<Position>,
-    zeroed: Vec<(Index, u64)>,
+    done: Committed,
 }
 
 impl Batch<'_> {
-    fn write(&mut self, write: &DiskWrite) -> Result<(), DiskError> {
+    fn write(&mut self, write: &DiskWrite, is_hindered: bool) -> Result<(), DiskError> {
         match write {
             DiskWrite::Append { after, entries, committed } => {
-                self.stamp.committed = self.stamp.committed.max(*committed);
-                self.truncate(*after)?;
+                self.done.tail.stamp.committed = self.done.tail.stamp.committed.max(*committed);
+                self.truncate(*after, is_hindered)?;
                 self.append(entries)
             }
             DiskWrite::Vote(vote) => values::put_vote(&self.transaction, vote),
             DiskWrite::ReplaceDiskId(disk) => meta::put(&self.transaction, &values::DISK, disk),
+            DiskWrite::NoteDamage(damage) => meta::put(&self.transaction, &values::DAMAGE, damage),
+            DiskWrite::Erase(_) | DiskWrite::Repair(_) if is_hindered => Ok(()),
             DiskWrite::Erase(what) => {
                 let erasure = words::erase(&self.transaction, *what)?;
-                self.erased.extend(erasure.chunk);
-                self.zeroed.push((what.index(), erasure.bytes));
+                self.done.erased.extend(erasure.chunk);
+                self.done.zeroed.push((what.index(), erasure.bytes));
+                self.done.damaged.extend(erasure.met_damage.then_some(what.index()));
                 Ok(())
             }
+            DiskWrite::Repair(entries) => self.repair(entries),
         }
     }
 
-    fn truncate(&mut self, after: Index) -> Result<(), DiskError> {
-        assert!(
-            after <= self.last,
-            "an append after {after} would leave a gap: the log ends at {}",
-            self.last
-        );
-        if after < self.last {
-            self.dropped.extend(chunks_after(&self.transaction, after)?);
-            words::truncate(&self.transaction, after)?;
+    fn truncate(&mut self, after: Index, is_hindered: bool) -> Result<(), DiskError> {
+        let end = self.done.tail.last.index;
+        assert!(after <= end, "an append after {after} would leave a gap: the log ends at {end}");
+        if after < end {
+            self.done.dropped.extend(chunks_after(&self.transaction, after)?);
+            // The damaged page may be that of a neighbour. The rewrite that it leads to removes what the cut leaves behind.
+            words::truncate(&self.transaction, after, if is_hindered { 0 } else { words::NEIGHBOURS })?;
             version::truncate(&self.transaction, after)?;
-            self.last = after;
+            // The entries that follow correct the epoch, if that row is damaged.
+            let kept = last(&self.transaction).ok().flatten().map_or(0, |row| row.entry.epoch);
+            self.done.tail.last = Position { epoch: kept, index: after };
             self.ends_with_own_entry = false;
         }
         Ok(())
@@ -113,44 +124,39 @@ impl Batch<'_> {
             "INSERT INTO log (idx, epoch, lamport, time, batch, committed, body, crc, words)
              VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9)",
         )?;
+        let Committed { tail, dropped, .. } = &mut self.done;
         for entry in entries {
-            assert_eq!(entry.index, self.last + 1, "the entries of an append follow one another");
+            assert_eq!(entry.index, tail.last.index + 1, "the entries of an append follow one another");
             version::raise_for(&self.transaction, entry)?;
-            let Encoded { body, crc, words } = self.encoder.encode(entry, self.stamp);
-            insert.execute((
-                entry.index,
-                entry.epoch,
-                entry.lamport.get(),
-                entry.time.as_nanos(),
-                self.stamp.batch,
-                self.stamp.committed,
-                body,
-                crc,
-                words,
-            ))?;
+            self.encoder.put(&mut insert, entry, tail.stamp)?;
             if has_file(entry) {
-                self.dropped.remove(&entry.position());
+                dropped.remove(&entry.position());
             }
-            self.last = entry.index;
+            tail.last = entry.position();
             self.ends_with_own_entry = true;
         }
         Ok(())
     }
 
+    fn repair(&mut self, entries: &[Arc<Entry>]) -> Result<(), DiskError> {
+        let stored = &entries[..entries.partition_point(|entry| entry.index <= self.done.tail.last.index)];
+        repair::store(&self.transaction, self.encoder, stored)?;
+        // An erasure could not tell that the damaged row had a file.
+        let erased = stored.iter().filter(|entry| entry.chunk().is_some() && !has_file(entry));
+        self.done.erased.extend(erased.map(|entry| entry.position()));
+        self.ends_with_own_entry = false;
+        Ok(())
+    }
+
     fn commit(self) -> Result<Committed, DiskError> {
-        if !self.dropped.is_empty() {
-            meta::put(&self.transaction, &values::DROPPED, &self.dropped.iter().copied().collect())?;
+        if !self.done.dropped.is_empty() {
+            meta::put(&self.transaction, &values::DROPPED, &self.done.dropped.iter().copied().collect())?;
         }
         if !self.ends_with_own_entry {
-            meta::put(&self.transaction, &values::STAMP, &self.stamp)?;
+            meta::put(&self.transaction, &values::STAMP, &self.done.tail.stamp)?;
         }
         self.transaction.commit()?;
-        Ok(Committed {
-            tail: Tail { last: self.last, stamp: self.stamp },
-            dropped: self.dropped,
-            erased: self.erased,
-            zeroed: self.zeroed,
-        })
+        Ok(self.done)
     }
 }
 
@@ -181,7 +187,7 @@ mod tests {
         let mut write = |connection: &mut Connection, tail, writes: &[DiskWrite]| {
             commit(connection, &mut encoder, tail, writes, None).map(|committed| committed.tail)
         };
-        let start = Tail { last: 0, stamp: opened.found.stamp };
+        let start = Tail { last: Position::default(), stamp: opened.found.stamp };
         let tail = write(&mut opened.connection, start, &[append(0, 10, 10)]).expect("there is room");
 
         limit_pages(&opened.connection, 20);
@@ -195,7 +201,7 @@ mod tests {
 
         limit_pages(&opened.connection, 10_000);
         let tail = write(&mut opened.connection, tail, &writes).expect("there is room again");
-        assert_eq!((tail.last, tail.stamp.batch), (115, 2));
+        assert_eq!((tail.last.index, tail.stamp.batch), (115, 2));
         assert_eq!(reader.read(1, 1000, usize::MAX).expect("it reads").len(), 115);
     }
 
@@ -212,7 +218,7 @@ mod tests {
         let dir = DataDir::claim(temporary.path()).expect("nobody else has it");
         let mut opened = log::open(&dir).expect("it is made");
         let mut encoder = Encoder::default();
-        let mut tail = Tail { last: 0, stamp: opened.found.stamp };
+        let mut tail = Tail { last: Position::default(), stamp: opened.found.stamp };
         let mut write = |after, entries| {
             let append = DiskWrite::Append { after, entries, committed: 0 };
             tail = commit(&mut opened.connection, &mut encoder, tail, &[append], None)
@@ -246,7 +252,7 @@ mod tests {
         let temporary = tempfile::tempdir().expect("there is room");
         let dir = DataDir::claim(temporary.path()).expect("nobody else has it");
         let mut opened = log::open(&dir).expect("it is made");
-        let start = Tail { last: 0, stamp: opened.found.stamp };
+        let start = Tail { last: Position::default(), stamp: opened.found.stamp };
         let gap = [append(1, 1, 10)];
         drop(commit(&mut opened.connection, &mut Encoder::default(), start, &gap, None));
     }

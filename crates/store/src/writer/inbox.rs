@@ -9,6 +9,7 @@ pub(super) enum Job {
     Write { id: u64, write: DiskWrite },
     Peers(Vec<(String, String)>),
     RewriteUntil(Instant),
+    DiscardDamaged,
 }
 
 /// All queued writes, to be stored together.
@@ -20,6 +21,7 @@ pub(super) struct QueuedWrites {
     pub(super) peers: Option<Vec<(String, String)>>,
     /// The end of a turn to rewrite the log, if one has begun.
     pub(super) rewrite_until: Option<Instant>,
+    pub(super) discards_damaged: bool,
 }
 
 /// The receiving end of the queue.
@@ -88,9 +90,9 @@ impl QueuedWrites {
         self.writes.is_empty() && self.peers.is_none()
     }
 
-    /// Whether it erases anything.
+    /// Whether it erases or replaces anything.
     pub(super) fn erases(&self) -> bool {
-        self.writes.iter().any(|write| matches!(write, DiskWrite::Erase(_)))
+        self.writes.iter().any(|write| matches!(write, DiskWrite::Erase(_) | DiskWrite::Repair(_)))
     }
 
     fn add(&mut self, job: Job) {
@@ -101,6 +103,7 @@ impl QueuedWrites {
             }
             Job::Peers(peers) => self.peers = Some(peers),
             Job::RewriteUntil(end) => self.rewrite_until = Some(end),
+            Job::DiscardDamaged => self.discards_damaged = true,
         }
     }
 }

@@ -76,6 +76,11 @@ impl Writer {
         self.send(Job::RewriteUntil(Instant::now() + span));
     }
 
+    /// Deletes the [damaged file](RewriteStatus::keeps_damaged_log) of the log. Call it once the log lacks nothing.
+    pub fn discard_damaged_log(&self) {
+        self.send(Job::DiscardDamaged);
+    }
+
     /// How rewriting goes. Never waits for the disk.
     pub fn rewrite_status(&self) -> RewriteStatus {
         *self.rewrite_status.lock()
@@ -134,7 +139,7 @@ pub(crate) mod test_support {
 
     /// Stores `count` entries in an empty log.
     pub(crate) fn store(opened: &mut OpenLog, count: u64) {
-        let tail = Tail { last: 0, stamp: opened.found.stamp };
+        let tail = Tail { last: opened.found.last, stamp: opened.found.stamp };
         commit(&mut opened.connection, &mut Encoder::default(), tail, &[append(0, count, 10)], None)
             .expect("the disk is well");
     }

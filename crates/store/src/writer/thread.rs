@@ -1,5 +1,8 @@
+use std::collections::BTreeSet;
+use std::io;
 use std::path::PathBuf;
 use std::sync::Arc;
+use std::sync::atomic::Ordering::Relaxed;
 use std::time::{Duration, Instant};
 
 use papo_protocol::log::{DiskWrite, Index};
@@ -15,12 +18,16 @@ use crate::log::chunks::has_file;
 use crate::log::writable::WritableLog;
 use crate::log::{Chunks, Encoder, OpenLog};
 use crate::mark::Mark;
+use crate::note::{Note, NoteFile, Written};
 use crate::presence::FOLDER_CHECK;
 use crate::rewrite::Rewriter;
 use crate::sqlite;
 
 /// How long to wait for space before trying again.
 const ROOM_CHECK: Duration = Duration::from_millis(200);
+
+/// The time between two tries of the erasures that have met a damaged page.
+const ERASE_AGAIN: Duration = Duration::from_secs(2);
 
 /// The thread's state.
 pub(crate) struct WriterThread {
@@ -33,6 +40,11 @@ pub(crate) struct WriterThread {
     peers: Vec<(String, String)>,
     mark: Mark,
     mark_is_stale: bool,
+    note: Note,
+    note_file: NoteFile,
+    /// The id of the last write.
+    up_to: u64,
+    next_erasure: Instant,
     reporter: Reporter,
     path: PathBuf,
     /// Keeps the directory locked while the thread is running.
@@ -49,25 +61,43 @@ impl WriterThread {
         checkpoints: Checkpoints,
         remover: Remover,
         reporter: Reporter,
-    ) -> Self {
-        Self {
+    ) -> io::Result<Self> {
+        let found = &opened.found;
+        let note = Note {
+            batch: found.stamp.batch,
+            disk: found.disk,
+            vote: (found.vote.epoch, found.vote.candidate.clone()),
+            last: found.last,
+            owed: found.damage.owed,
+            cluster: found.cluster,
+            written: Written::now(),
+        };
+        Ok(Self {
+            note_file: NoteFile::create(dir.note(), &note)?,
+            note,
+            up_to: 0,
+            next_erasure: Instant::now(),
             log: WritableLog::new(checkpoints, opened.connection),
             rewriter: Rewriter::new(Arc::clone(&dir), reporter.clone()),
             encoder: Encoder::default(),
             chunks: dir.chunks(),
             remover,
-            tail: Tail { last: opened.found.last.index, stamp: opened.found.stamp },
+            tail: Tail { last: opened.found.last, stamp: opened.found.stamp },
             peers: opened.found.peers,
             mark: opened.mark,
             mark_is_stale: false,
             reporter,
             path: dir.log(),
             dir,
-        }
+        })
     }
 
     pub(super) fn run(mut self, mut inbox: Inbox) {
-        while let Some(taken) = inbox.next(self.patience()) {
+        while let Some(mut taken) = inbox.next(self.patience()) {
+            self.add_unerased(&mut taken);
+            if taken.discards_damaged {
+                self.rewriter.discard_damaged_log();
+            }
             if let Some(end) = taken.rewrite_until {
                 self.rewriter.begin_turn(end);
             }
@@ -80,10 +110,25 @@ impl WriterThread {
                 break;
             }
         }
+        self.note.written = Written::AtTheEnd;
+        // Without it, a note merely proves less.
+        let _ = self.note_file.write_durably(&self.note);
         if !self.reporter.has_failed()
             && let Err(error) = sqlite::checkpoint_on_close(&self.log.get().connection)
         {
             tracing::warn!(error = %error, "no checkpoint on close: the WAL stays");
+        }
+    }
+
+    /// Adds the erasures that have met a damaged page, because a rewrite may still find their rows.
+    fn add_unerased(&mut self, taken: &mut QueuedWrites) {
+        if taken.writes.is_empty() {
+            taken.up_to = self.up_to;
+        }
+        self.up_to = taken.up_to;
+        if Instant::now() >= self.next_erasure {
+            self.next_erasure = Instant::now() + ERASE_AGAIN;
+            taken.writes.extend(self.dir.unerased_texts.lock().iter().copied().map(DiskWrite::Erase));
         }
     }
 
@@ -122,16 +167,26 @@ impl WriterThread {
         if self.reporter.has_failed() {
             return Err(End);
         }
-        let Err(mut error) = self.rewriter.work(&mut self.log, self.tail.last) else { return Ok(()) };
-        if error.is_corrupt() {
-            // The next start then reads the whole log, and refuses it.
-            self.dir.snapshot().discard();
-        } else if error.is_full() {
+        let Err(mut error) = self.rewriter.work(&mut self.log, self.tail.last.index) else { return Ok(()) };
+        if error.is_full() {
             // The log could not be opened again, so waiting for room is left to the next start.
-            error = std::io::Error::other(error).into();
+            error = io::Error::other(error).into();
         }
+        Err(self.fail(error))
+    }
+
+    fn fail(&self, error: DiskError) -> End {
+        if error.is_corrupt() {
+            // The next start then checks the whole file, and salvages it.
+            self.dir.snapshot().discard();
+        }
+        let error = if let DiskError::DamagedEntry(..) = error {
+            DiskError::damaged(error.to_string())
+        } else {
+            error
+        };
         self.reporter.fail(&self.path, &error);
-        Err(End)
+        End
     }
 
     fn store(&mut self, mut taken: QueuedWrites, inbox: &mut Inbox) -> Result<(), End> {
@@ -145,7 +200,7 @@ impl WriterThread {
             if committed.as_ref().err().is_none_or(DiskError::is_full) {
                 self.wait_for_folder(inbox)?;
             }
-            let Committed { tail, dropped, erased, zeroed } = match committed {
+            let Committed { tail, dropped, erased, zeroed, damaged, hindered } = match committed {
                 Ok(committed) => committed,
                 Err(error) if error.is_full() && self.rewriter.has_copy() => {
                     self.rewriter.abandon(&error);
@@ -162,15 +217,13 @@ impl WriterThread {
                     }
                     return Err(End);
                 }
-                Err(error) => {
-                    self.reporter.fail(&self.path, &error);
-                    return Err(End);
-                }
+                Err(error) => return Err(self.fail(error)),
             };
             if stalled {
                 self.reporter.tell(StoreEvent::Recovered);
             }
             self.tail = tail;
+            self.report_damage(&taken.writes, damaged, &hindered);
             self.remover.remove(erased);
             // At once, because a later write may bring the same entries back.
             if let Err(error) = self.chunks.remove(dropped)
@@ -181,6 +234,24 @@ impl WriterThread {
             return self.stored(taken, &zeroed, took);
         }
         Err(End)
+    }
+
+    fn report_damage(&self, writes: &[DiskWrite], mut damaged: Vec<Index>, hindered: &BTreeSet<usize>) {
+        self.dir.has_damaged_page.fetch_or(!hindered.is_empty(), Relaxed);
+        let mut unerased = self.dir.unerased_texts.lock();
+        for (place, write) in writes.iter().enumerate() {
+            match write {
+                DiskWrite::Erase(what) if hindered.contains(&place) => {
+                    damaged.extend(unerased.insert(*what).then_some(what.index()));
+                }
+                DiskWrite::Erase(what) => _ = unerased.remove(what),
+                _ => {}
+            }
+        }
+        for index in damaged {
+            self.reporter
+                .fail(&self.path, &DiskError::DamagedEntry(index, "an erasure has met it".to_owned()));
+        }
     }
 
     /// Stores the bytes of chunks, and does so again if the folder was gone meanwhile.
@@ -224,7 +295,10 @@ impl WriterThread {
 
     /// Follows up on a commit, beginning with what others wait for.
     fn stored(&mut self, taken: QueuedWrites, zeroed: &[(Index, u64)], took: Duration) -> Result<(), End> {
-        self.note();
+        taken.writes.iter().for_each(|write| self.note.follow(write));
+        (self.note.batch, self.note.last) = (self.tail.stamp.batch, self.tail.last);
+        self.note_file.write(&self.note).map_err(|error| self.fail(error.into()))?;
+        self.mark();
         if !taken.writes.is_empty() {
             self.reporter.tell(StoreEvent::Durable { up_to: taken.up_to, took });
         }
@@ -240,13 +314,10 @@ impl WriterThread {
 
     fn checkpoint(&mut self) -> Result<(), End> {
         let log = self.log.get();
-        log.checkpoints.turn(&log.connection).map_err(|error| {
-            self.reporter.fail(&self.path, &error);
-            End
-        })
+        log.checkpoints.turn(&log.connection).map_err(|error| self.fail(error))
     }
 
-    fn note(&mut self) {
+    fn mark(&mut self) {
         match self.mark.note(self.tail.stamp.batch) {
             Ok(()) => self.mark_is_stale = false,
             // An old mark merely proves less.

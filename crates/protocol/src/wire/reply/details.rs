@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{ArchiveStatus, ClockStatus, FileHealth, Reachability};
+use super::{ArchiveStatus, ClockStatus, FileHealth, LogHealth, Reachability};
 use crate::query::Election;
 
 /// What a servidor tells only to those with a key.
@@ -40,6 +40,8 @@ pub struct StatusDetails {
     pub panics: u64,
     /// The files of which it has no good copy.
     pub files: FileHealth,
+    /// The damage to its log.
+    pub log: LogHealth,
 }
 
 /// The last report of one process of `papo archive`.

@@ -1,8 +1,10 @@
 //! One message of each kind. They never change.
 
-use papo_chat::replica::{Ack, Batch, Heartbeat, Hello, Message, Submission, VoteGranted};
+use papo_chat::replica::{
+    Ack, Batch, Copies, CopiesRequest, Heartbeat, Hello, Message, Submission, VoteGranted,
+};
 use papo_fuzz::samples::{TIME, entries, id, write_requests};
-use papo_protocol::log::{ClusterId, Position};
+use papo_protocol::log::{ClusterId, Findings, Position, StoredEntry};
 
 use crate::codec::{Address, Sender};
 
@@ -33,6 +35,8 @@ pub(super) fn messages() -> Vec<(&'static str, Message)> {
         applied: Some((12, Default::default())),
     };
     let vote = VoteGranted { epoch, last, wall: TIME, published: 11 };
+    let copy = |at: usize, is_whole| StoredEntry { entry: entries(1).swap_remove(at), is_whole };
+    let found = Findings { range: 2..=9, entries: vec![copy(2, true), copy(5, false)] };
     vec![
         ("hello", Message::Hello(hello)),
         ("found", Message::BootstrapEntry(entries(1).swap_remove(0))),
@@ -62,5 +66,10 @@ pub(super) fn messages() -> Vec<(&'static str, Message)> {
         ("extent-request-v3", Message::ExtentRequest { sent }),
         ("extent-reply-v3", Message::ExtentReply { sent, durable: 13, applied: 12 }),
         ("vote-with-time-v5", Message::VoteWithTime { vote, time: TIME.shifted(-7) }),
+        (
+            "copies-request-v6",
+            Message::CopiesRequest(CopiesRequest { attempt: round, range: 2..=9, epoch_ends: vec![last] }),
+        ),
+        ("copies-v6", Message::Copies(Copies { attempt: round, matches_up_to: 13, erased_up_to: 11, found })),
     ]
 }

@@ -1,7 +1,5 @@
 //! The requests that depend on the repair of files: downloads that wait for it, and messages whose files are in doubt.
 
-use std::time::Duration;
-
 use papo_chat::repair::{Input, Outcome};
 use papo_chat::replica::{Replica, RequestToken};
 use papo_chat::{ChatState, ChunkId, channels};
@@ -10,10 +8,8 @@ use papo_protocol::log::{Blob, NameKind};
 use papo_protocol::wire::request::{Body, Request};
 use papo_protocol::{FileId, Operation, Refusal};
 
+use crate::requests::damage::PATIENCE;
 use crate::requests::{ClientRequests, Outgoing, Pending};
-
-/// How long a download waits for the repairer. Another servidor can then still answer in time.
-const PATIENCE: Duration = Duration::from_millis(1500);
 
 /// A download that waits for what the repairer finds out about a chunk.
 #[derive(Debug)]
@@ -97,7 +93,12 @@ impl<B> ClientRequests<B> {
         })
     }
 
-    fn leave_to_others(&mut self, now: Now, replica: &Replica, token: RequestToken) -> Option<Outgoing<B>> {
+    pub(in crate::requests) fn leave_to_others(
+        &mut self,
+        now: Now,
+        replica: &Replica,
+        token: RequestToken,
+    ) -> Option<Outgoing<B>> {
         let Pending { origin, request, .. } = self.pending.remove(&token)?;
         self.metrics.answered(request.service(), "elsewhere");
         self.elsewhere(now, replica, origin, request.service(), false)
