@@ -12,7 +12,7 @@ use papo_bucket::{Address, Bucket, BucketSettings, S3Settings};
 use papo_export::{Format, Limits, Target};
 use papo_import::Chat;
 use papo_import::backup::{STREAM, directory, stream};
-use papo_rescue::RescuedChat;
+use papo_rescue::{Options, RescuedChat};
 use papo_service::{Boot, Failure, Settings};
 use papo_transport::{HostPort, ZmqContext};
 
@@ -21,7 +21,7 @@ use crate::ask::{Brokers, Client, Clients};
 
 /// How many chunks of a file are fetched at a time.
 const CONNECTIONS: usize = 4;
-/// The exit code after a valid backup that lacks a part of the disk: `EX_DATAERR` of `sysexits.h`.
+/// The exit code after a valid backup that lacks a part of the disks: `EX_DATAERR` of `sysexits.h`.
 const INCOMPLETE: u8 = 65;
 const FROM_DISK: &str = "If the chat does not start";
 
@@ -51,14 +51,22 @@ const FROM_DISK: &str = "If the chat does not start";
 ///
 /// A stream needs no disk space in the pod: `(umask 077; kubectl exec papo-servidor-0 -- papo export - > chat.jsonl)`
 ///
-/// If the chat does not start, `papo export --from-disk FOLDER > backup.jsonl` saves what one stopped servidor has. It exits
-/// with 65 if the backup can be imported, but lacks entries or files. After any other failure there is no usable backup.
+/// If the chat does not start, `papo export --from-disk FOLDER --from-disk FOLDER ... > backup.jsonl` saves what the stopped servidores
+/// have. It exits with 65 if the backup can be imported, but lacks entries, texts or files, and names them. After any other failure there
+/// is no usable backup.
 ///
-/// That needs as much memory as a servidor, temporary space of about twice the size of log.db, and no keys. If another servidor has a
-/// missing chunk, copy it to the same path, and repeat the command. If an entry kills the command, use --stop-before. If the backup
-/// ends early, what was replaced later is missing: an edited message has no text, a changed password needs `papo invite NAME`, and a
-/// changed second factor must be reset. What was deleted stays deleted if this disk has a readable trace of that. The command lists the
-/// later deletions and deactivations that it cannot include, so that you can repeat them.
+/// Each entry and each part of a file is read from a folder that has it, in whatever order they are given. The most up-to-date log
+/// decides what the history is. Folders of different chats, or with histories that have diverged, are refused. A folder that cannot be
+/// opened is skipped. A folder from `papo restore` that was not promoted adds what the archive has, and nothing that was written there.
+///
+/// A text that no folder has costs only that text. A person, channel or file whose name is lost is called lost-INDEX. The backup ends
+/// before an entry that no folder has, unless you add --skip-lost. If an entry kills the command, use --stop-before.
+///
+/// If the backup ends early, what was replaced later is missing: an edited message has no text, a changed password needs
+/// `papo invite NAME`, and a changed second factor must be reset. What was deleted stays deleted if any folder has a readable trace of
+/// that. The command lists the later deletions and deactivations that it cannot include, so that you can repeat them.
+///
+/// It needs as much memory as a servidor, temporary space of about twice the size of one log.db, and no keys.
 #[derive(clap::Parser)]
 #[command(name = "papo export", version)]
 pub(crate) struct Export {
@@ -77,9 +85,13 @@ pub(crate) struct Export {
     /// Timeout for each answer. With --from-disk, for applying each entry
     #[arg(long, value_name = "TIME", default_value = "15s", value_parser = papo_service::duration)]
     timeout: Duration,
-    /// Read the data folder of one stopped servidor, without changing it. The backup goes to standard output unless DIR is given
+    /// Read the data folder of a stopped servidor, without changing it. Repeat it for each servidor. The backup goes to standard output
+    /// unless DIR is given
     #[arg(long, value_name = "FOLDER", conflicts_with = "from", help_heading = FROM_DISK)]
-    from_disk: Option<PathBuf>,
+    from_disk: Vec<PathBuf>,
+    /// Go on after an entry that no folder has. It may have been a deletion, or have taken away somebody's access
+    #[arg(long, requires = "from_disk", help_heading = FROM_DISK)]
+    skip_lost: bool,
     /// Leave out the entry with this index, and all later ones except deletions
     #[arg(long, value_name = "INDEX", requires = "from_disk", help_heading = FROM_DISK)]
     #[arg(value_parser = clap::value_parser!(u64).range(2..))]
@@ -115,7 +127,17 @@ fn export(boot: Boot<Export>) -> Result<bool, Failure> {
         boot.stop_on_signals()?;
     }
     let Export {
-        dir, no_files, brokers, from, timeout, from_disk, stop_before, files_bucket, server, ..
+        dir,
+        no_files,
+        brokers,
+        from,
+        timeout,
+        from_disk,
+        skip_lost,
+        stop_before,
+        files_bucket,
+        server,
+        ..
     } = boot.settings;
     if dir.is_none() && readable.is_none() && io::stdout().is_terminal() {
         return Err(Failure::usage("the backup would go to the terminal: add `> backup.jsonl`"));
@@ -124,28 +146,29 @@ fn export(boot: Boot<Export>) -> Result<bool, Failure> {
     if dir.to_str().is_some_and(|dir| dir.starts_with("s3://")) {
         return Err(Failure::usage("`papo backup` writes to a bucket; `papo export` does not"));
     }
-    if dir.as_os_str() != STREAM && from_disk.as_ref().is_some_and(|folder| is_within(&dir, folder)) {
+    if dir.as_os_str() != STREAM && from_disk.iter().any(|folder| is_within(&dir, folder)) {
         return Err(Failure::usage(format!(
             "{} is in the servidor's folder: write the backup elsewhere",
             dir.display()
         )));
     }
     let target = readable.is_some().then(|| Target::open(&dir, &boot.shutdown)).transpose()?;
-    if target.is_some() && from_disk.is_some() {
+    if target.is_some() && !from_disk.is_empty() {
         eprintln!("The disk is not changed, so the audit trail will not show this export.");
     }
     let write = |chat: &mut dyn Chat| match readable.zip(target) {
         Some(((format, limits), target)) => write_readable(chat, &format, limits, target, &dir),
         None => write_backup(chat, &dir, no_files),
     };
-    let Some(folder) = from_disk else {
+    if from_disk.is_empty() {
         let source = from.map_or_else(|| brokers.addresses(), |servidor| vec![servidor]);
         write(&mut connect(&boot.context, &source, timeout)?)?;
         return Ok(true);
-    };
+    }
     let files_bucket = files_bucket.filter(|_| !no_files);
     let bucket = Bucket::start(&BucketSettings { files_bucket, server }).map_err(Failure::config)?;
-    let mut chat = RescuedChat::open(&folder, stop_before, timeout, bucket)?;
+    let options = Options { stop_before, skips_lost: skip_lost, patience: timeout };
+    let mut chat = RescuedChat::open(from_disk, options, bucket)?;
     write(&mut chat)?;
     let report = chat.into_report();
     eprintln!("{report}");

@@ -10,10 +10,10 @@ use std::time::Duration;
 
 use papo_service::stage::Stage;
 use papo_service::{Failure, contain_panic};
-use papo_store::StoppedLog;
 
 use crate::replay::{Plan, Replay};
 use crate::report::Cause;
+use crate::source::Source;
 
 /// Time is counted in these steps, so a suspended machine uses up only one.
 const TICK: Duration = Duration::from_millis(100);
@@ -31,7 +31,7 @@ pub(crate) struct Progress {
     pub(crate) is_deleting: AtomicBool,
 }
 
-pub(crate) fn replay(mut plan: Plan, patience: Duration) -> Result<(Replay, StoppedLog), Failure> {
+pub(crate) fn replay(mut plan: Plan, patience: Duration) -> Result<(Replay, Vec<Source>), Failure> {
     loop {
         let progress = Arc::new(Progress::default());
         let cause = match attempt(plan.clone(), &progress, patience)? {
@@ -57,7 +57,7 @@ fn attempt(
     plan: Plan,
     progress: &Arc<Progress>,
     patience: Duration,
-) -> Result<Result<(Replay, StoppedLog), Cause>, Failure> {
+) -> Result<Result<(Replay, Vec<Source>), Cause>, Failure> {
     let (sender, result) = mpsc::channel();
     let shared = Arc::clone(progress);
     thread::Builder::new().name("replay".to_owned()).stack_size(STACK_BYTES).spawn(move || {
@@ -79,6 +79,9 @@ fn attempt(
         if waited > patience {
             return Ok(Err(Cause::Endless));
         }
-        stage.reached(done, None);
+        // Until then, the thread shows how it reads the logs.
+        if done > 0 {
+            stage.reached(done, None);
+        }
     }
 }

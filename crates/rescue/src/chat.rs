@@ -1,7 +1,7 @@
 //! Answers the requests with which a backup or another export is written.
 
 use std::panic::AssertUnwindSafe;
-use std::path::Path;
+use std::path::PathBuf;
 use std::sync::mpsc;
 use std::time::Duration;
 
@@ -10,7 +10,7 @@ use papo_chat::query::{self, Asker, WithQueryRule};
 use papo_chat::{ChatState, ChunkAddress, Live, Supplements, files};
 use papo_import::Chat;
 use papo_protocol::clock::Instant;
-use papo_protocol::log::Index;
+use papo_protocol::log::{Entry, ErasableData, Index};
 use papo_protocol::query::{FilePart, Query, QueryReply};
 use papo_protocol::wire::reply::{Answer, ExportPage, Failure as Refused, Reply};
 use papo_protocol::wire::request::{Body, Request};
@@ -21,35 +21,50 @@ use papo_store::{RecordsQuery, ScratchLog, StoppedLog};
 use crate::attempts;
 use crate::replay::{Plan, Replay};
 use crate::report::{Cause, Report};
+use crate::source::Source;
 
-/// The chat on one disk. No servidor can start there until this is dropped.
+/// How far a rescue goes.
+#[derive(Clone, Copy, Debug)]
+pub struct Options {
+    /// The first entry that is left out.
+    pub stop_before: Option<Index>,
+    /// Whether it goes on after an entry that no folder has.
+    pub skips_lost: bool,
+    /// An entry that is not applied within this time ends the replay.
+    pub patience: Duration,
+}
+
+/// The chat on some disks. No servidor can start there until this is dropped.
 pub struct RescuedChat {
     state: ChatState,
     copy: ScratchLog,
-    log: StoppedLog,
+    /// Where chunks are looked for. Their hashes show whether they are right, so a folder needs no readable log.
+    folders: Vec<PathBuf>,
+    _locks: Vec<Source>,
     bucket: Option<Bucket>,
     report: Report,
 }
 
 impl RescuedChat {
-    /// Replays the log in a servidor's folder. An entry that is not applied within `patience` ends the replay.
+    /// Replays the log in the folders of servidores.
     ///
     /// # Errors
-    /// If not even the first entry can be read, a servidor runs there, or there is no room for the temporary file.
-    pub fn open(
-        folder: &Path,
-        stop_before: Option<Index>,
-        patience: Duration,
-        bucket: Option<Bucket>,
-    ) -> Result<Self, Failure> {
+    /// If not even the first entry can be read, the folders hold different histories, or there is no room for the temporary file.
+    pub fn open(folders: Vec<PathBuf>, options: Options, bucket: Option<Bucket>) -> Result<Self, Failure> {
+        let Options { stop_before, skips_lost, patience } = options;
         let stop = stop_before.map(|index| (index, Cause::Asked));
-        let plan = Plan { folder: folder.to_owned(), stop, adds_deletions: true, apply: ChatState::apply };
+        let plan = Plan { folders, stop, skips_lost, adds_deletions: true, apply: ChatState::apply };
         Self::replay(plan, patience, bucket)
     }
 
-    pub(crate) fn replay(plan: Plan, patience: Duration, bucket: Option<Bucket>) -> Result<Self, Failure> {
-        let (Replay { state, copy, report, .. }, log) = attempts::replay(plan, patience)?;
-        Ok(Self { state, copy, log, bucket, report })
+    pub(crate) fn replay(
+        mut plan: Plan,
+        patience: Duration,
+        bucket: Option<Bucket>,
+    ) -> Result<Self, Failure> {
+        plan.folders.sort();
+        let (Replay { state, copy, report, plan, .. }, sources) = attempts::replay(plan, patience)?;
+        Ok(Self { state, copy, folders: plan.folders, _locks: sources, bucket, report })
     }
 
     /// What the backup lacks. Lost files are known only after it is written.
@@ -142,8 +157,9 @@ impl RescuedChat {
         };
         let bytes = match (chunk.bucket_key(), chunk.digest()) {
             (Some(key), _) => self.download(file, key)?,
-            (None, Some(_)) => {
-                self.log.bytes(entry).map(|bytes| bytes.0.to_vec()).map_err(|error| error.to_string())
+            (None, Some(_)) => self.read_from_disks(entry),
+            (None, None) if self.report.lost_texts.contains_key(&ErasableData::Text(entry.index)) => {
+                Err(format!("entry {} has lost its key or checksum", entry.index))
             }
             (None, None) => return Ok(Err(Refusal::NoSuchFile)),
         };
@@ -154,6 +170,18 @@ impl RescuedChat {
         // A bucket that was not asked has lost nothing.
         let is_unasked = chunk.in_bucket && self.bucket.is_none();
         Ok(bytes.map_err(|_| if is_unasked { Refusal::NoSuchFile } else { Refusal::FileLost }))
+    }
+
+    /// Returns the bytes of a chunk, or what is wrong with each copy.
+    fn read_from_disks(&self, entry: &Entry) -> Result<Vec<u8>, String> {
+        let mut reasons = Vec::new();
+        for folder in &self.folders {
+            match StoppedLog::bytes(folder, entry) {
+                Ok(bytes) => return Ok(bytes.0.to_vec()),
+                Err(error) => reasons.push(error.to_string()),
+            }
+        }
+        Err(reasons.join("; "))
     }
 
     /// Returns the bytes, or why this file is left out. A bucket that does not answer has lost nothing, so that is a failure.

@@ -5,17 +5,17 @@
 use std::io;
 
 use papo_chat::messages;
-use papo_protocol::Operation;
 use papo_protocol::consequences::{ConflictKey, Decision, MergeRule};
 use papo_protocol::log::{Entry, ErasableData, Index, NameRef};
-use papo_store::StoppedLog;
 
 use crate::replay::Replay;
+use crate::source::{Source, walk};
+use crate::texts::{Merged, merge};
 
 impl Replay {
-    pub(crate) fn keep_deleted(&mut self, log: &mut StoppedLog) -> io::Result<()> {
+    pub(crate) fn keep_deleted(&mut self, sources: &mut [Source]) -> io::Result<()> {
         if self.report.cause.is_some() {
-            self.read_later_entries(log)?;
+            self.read_later_entries(sources)?;
         }
         if self.plan.adds_deletions {
             self.finish_bulk_deletions()?;
@@ -26,21 +26,19 @@ impl Replay {
     }
 
     /// Repeats the deletions among the entries that are left out, and reports what else these have taken away.
-    fn read_later_entries(&mut self, log: &mut StoppedLog) -> io::Result<()> {
+    fn read_later_entries(&mut self, sources: &mut [Source]) -> io::Result<()> {
         let first = self.report.last + 1;
         // A retry of the entry that ended the replay would fail in the same way.
         let mut failed = None;
-        let mut copied = Ok(());
-        log.scan_past_damage(first, |entry| {
-            self.report.last_on_disk = entry.index;
-            if entry.index == first {
+        walk(sources, first, |index, found| {
+            let Some(Merged { entry, .. }) = merge(found.iter().map(|it| &it.copy)) else { return Ok(true) };
+            self.report.last_on_disk = index;
+            if index == first {
                 failed = Some(entry.payload.clone());
             }
             let may_apply = self.plan.adds_deletions && failed.as_ref() != Some(&entry.payload);
-            copied = self.take_later_entry(entry, may_apply);
-            copied.is_ok()
-        });
-        copied
+            self.take_later_entry(entry, may_apply).map(|()| true)
+        })
     }
 
     fn take_later_entry(&mut self, entry: Entry, may_apply: bool) -> io::Result<()> {
@@ -79,7 +77,7 @@ impl Replay {
         while let Some(deletion) = messages::bulk_deletion(&self.state, begun) {
             let (writes, rest) = self.copy.tables(|tables| deletion.run(tables))?;
             for (author, operation) in writes {
-                let is_accepted = self.apply(&self.next_entry(author, operation))?;
+                let is_accepted = self.apply(&self.next_entry(author, operation.into()))?;
                 match author {
                     Some(_) => self.report.deletions += usize::from(is_accepted),
                     None if is_accepted => {}
@@ -90,19 +88,6 @@ impl Replay {
             begun = Some(rest);
         }
         Ok(())
-    }
-
-    fn next_entry(&self, author: Option<Index>, operation: Operation) -> Entry {
-        Entry {
-            index: self.state.last_applied() + 1,
-            epoch: 0,
-            lamport: self.state.lamport().tick(),
-            time: self.state.time(),
-            author: author.map_or(NameRef::NONE, NameRef::ById),
-            is_authenticated: author.is_some(),
-            request_id: None,
-            payload: operation.into(),
-        }
     }
 }
 

@@ -54,7 +54,8 @@ fn a_log_without_a_readable_entry_gives_no_backup() {
 #[test]
 fn a_rescue_and_a_servidor_keep_each_other_out() {
     let disk = Story::new().disk();
-    let chat = RescuedChat::open(disk.path(), None, PATIENCE, None).expect("it is free");
+    let options = Options { stop_before: None, skips_lost: false, patience: PATIENCE };
+    let chat = RescuedChat::open(vec![disk.path().to_owned()], options, None).expect("it is free");
     Store::open(disk.path()).expect_err("it is being read");
     drop(chat);
 

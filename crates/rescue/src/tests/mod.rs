@@ -1,5 +1,6 @@
 mod damage;
 mod entries;
+mod folders;
 mod releases;
 
 use std::collections::BTreeMap;
@@ -11,7 +12,7 @@ use std::time::Duration;
 use papo_chat::{ChatState, NameResolver};
 use papo_import::{Scope, Source, Stored};
 use papo_protocol::clock::{Lamport, WallTime};
-use papo_protocol::log::{DiskWrite, Entry, Index, Name, Payload, Salt};
+use papo_protocol::log::{DiskWrite, Entry, Epoch, Index, Name, Payload, Salt};
 use papo_protocol::operation::{CreateChannel, Login, SendToChannel};
 use papo_protocol::{CLUSTER_VERSION, Operation, Outcome};
 use papo_service::Failure;
@@ -20,7 +21,7 @@ use tempfile::TempDir;
 
 use crate::replay::Plan;
 use crate::report::Cause;
-use crate::{Report, RescuedChat};
+use crate::{Options, Report, RescuedChat};
 
 const PATIENCE: Duration = Duration::from_secs(60);
 
@@ -32,12 +33,14 @@ fn name(text: &str) -> Name {
 struct Story {
     state: ChatState,
     entries: Vec<Entry>,
+    /// That of the next entry.
+    epoch: Epoch,
 }
 
 impl Story {
     /// `ana` has made the channel `geral`.
     fn new() -> Self {
-        let mut story = Self { state: ChatState::new(), entries: Vec::new() };
+        let mut story = Self { state: ChatState::new(), entries: Vec::new(), epoch: 1 };
         story.append(None, Payload::RaiseClusterVersion(CLUSTER_VERSION));
         story.act(Login::default());
         story.act(CreateChannel { private: false, channel: name("geral").into() });
@@ -51,8 +54,16 @@ impl Story {
             NameResolver::default().resolve(&self.state, index, author, payload, Salt([1; 16]));
         let time = WallTime::from_nanos(1_762_204_447_000_000_000).plus(Duration::from_secs(index));
         let lamport = Lamport::new(index);
-        let entry =
-            Entry { index, epoch: 1, lamport, time, author, is_authenticated, request_id: None, payload };
+        let entry = Entry {
+            index,
+            epoch: self.epoch,
+            lamport,
+            time,
+            author,
+            is_authenticated,
+            request_id: None,
+            payload,
+        };
         assert_eq!(self.state.apply(&entry).outcome, Outcome::Done);
         self.entries.push(entry);
         index
@@ -68,37 +79,50 @@ impl Story {
 
     /// The disk does not know that the last entry is committed.
     fn disk(&self) -> TempDir {
+        self.disk_with(self.state.last_applied() - 1)
+    }
+
+    fn disk_with(&self, committed: Index) -> TempDir {
         let dir = tempfile::Builder::new().prefix("odd ?#%41 é").tempdir().expect("a directory");
+        self.write(dir.path(), committed);
+        dir
+    }
+
+    fn write(&self, dir: &Path, committed: Index) {
         let (sender, events) = mpsc::channel();
-        let store = Store::open(dir.path()).expect("it is made");
+        let store = Store::open(dir).expect("it is made");
         let threads = store.start(move |event| drop(sender.send(event))).expect("it starts");
         let entries = self.entries.iter().cloned().map(Arc::new).collect();
-        threads
-            .writer
-            .submit(1, DiskWrite::Append { after: 0, entries, committed: self.state.last_applied() - 1 });
+        threads.writer.submit(1, DiskWrite::Append { after: 0, entries, committed });
         assert!(matches!(events.recv(), Ok(StoreEvent::Durable { up_to: 1, .. })));
-        dir
     }
 }
 
 fn plan(folder: &Path) -> Plan {
-    Plan { folder: folder.to_owned(), stop: None, adds_deletions: true, apply: ChatState::apply }
+    Plan {
+        folders: vec![folder.to_owned()],
+        stop: None,
+        skips_lost: false,
+        adds_deletions: true,
+        apply: ChatState::apply,
+    }
 }
 
 fn rescue(folder: &Path) -> (String, Report) {
     try_rescue(plan(folder), PATIENCE).expect("there is a backup")
 }
 
-/// Also checks that the backup is valid, and that the folder is unchanged.
+/// Also checks that the backup is valid, and that the folders are unchanged.
 fn try_rescue(plan: Plan, patience: Duration) -> Result<(String, Report), Failure> {
-    let folder = plan.folder.clone();
-    let before = contents(&folder);
+    let folders = plan.folders.clone();
+    let all_contents = || folders.iter().map(|folder| contents(folder)).collect::<Vec<_>>();
+    let before = all_contents();
     let backup = tempfile::NamedTempFile::new().expect("a file");
     let report = RescuedChat::replay(plan, patience, None).and_then(|mut chat| {
         papo_import::backup::stream(&mut chat, std::io::BufWriter::new(&backup), true, Failure::failed)?;
         Ok(chat.into_report())
     });
-    assert!(contents(&folder) == before, "the folder has changed");
+    assert!(all_contents() == before, "a folder has changed");
     let report = report?;
     let source = Source::Stream("backup", Stored::file(backup.reopen().expect("it is there")));
     papo_import::check(&source, &Scope::default()).expect("the backup is whole");

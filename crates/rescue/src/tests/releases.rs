@@ -75,6 +75,10 @@ fn a_lost_or_damaged_file_costs_only_itself() {
     check("is not what was written");
     fs::remove_file(chunk).expect("removed");
     check("is missing");
+
+    let folders = vec![folder.clone(), disks.path().join("servidor-3")];
+    let (backup, report) = try_rescue(Plan { folders, ..plan(&folder) }, PATIENCE).expect("a backup");
+    assert!(substance(&backup) == whole && report.is_complete(), "{report}");
 }
 
 #[test]
