@@ -21,9 +21,9 @@ pub(crate) struct DamageHistory {
 }
 
 impl DamageHistory {
-    /// Notes a repair. Returns whether it begins an occasion.
-    pub(crate) fn note_repair(&mut self, now: WallTime, entries: u64) -> bool {
-        self.mended += entries;
+    /// Notes damage, and how many entries were repaired. Returns whether it begins an occasion.
+    pub(crate) fn note_damage(&mut self, now: WallTime, mended: u64) -> bool {
+        self.mended += mended;
         let is_new = !std::mem::replace(&mut self.is_open, true);
         if is_new {
             self.occasions.insert(0, now);
@@ -50,9 +50,9 @@ mod tests {
     fn all_that_one_check_finds_is_one_occasion_and_old_ones_do_not_count() {
         let day = |number: u64| WallTime::UNIX_EPOCH.plus(Duration::from_hours(24 * number));
         let mut history = DamageHistory::default();
-        assert_eq!([history.note_repair(day(1), 40), history.note_repair(day(1), 1)], [true, false]);
+        assert_eq!([history.note_damage(day(1), 40), history.note_damage(day(1), 1)], [true, false]);
         history.end_occasion();
-        assert!(history.note_repair(day(10), 1));
+        assert!(history.note_damage(day(10), 1));
         assert_eq!([10, 31, 40].map(|number| history.recent_occasions(day(number))), [2, 1, 0]);
         assert_eq!(history.mended, 42);
     }

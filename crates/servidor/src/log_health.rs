@@ -66,7 +66,7 @@ impl DamageReporter {
             lost_texts: metrics.gauge("lost_texts", "Entries of the log whose text no servidor has"),
             occasions: metrics.gauge(
                 "log_damage_occasions",
-                "Separate occasions in the last 30 days on which its log was repaired; from 3 on, replace its disk",
+                "Separate occasions in the last 30 days on which its log was damaged; from 3 on, replace its disk",
             ),
             mended: metrics.counter("mended_entries", "Damaged entries of its log that it has replaced by a good copy"),
             log: LogLimiter::new(log),

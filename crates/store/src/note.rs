@@ -135,7 +135,8 @@ impl NoteFile {
     }
 
     fn give_up(&mut self, error: &io::Error) -> io::Result<()> {
-        tracing::warn!(%error, path = %self.path.display(), "cannot be written: damage to the end of the log would cost this disk its vote");
+                let path = self.path.display();
+        tracing::warn!(%error, %path, "cannot be written: a cut end of the log would cost this disk its vote");
         self.file = None;
         match fs::remove_file(&self.path) {
             Err(error) if error.kind() != io::ErrorKind::NotFound => Err(error),

@@ -71,19 +71,21 @@ impl StoreThreads {
             self.dir.sync()?;
             // Only now is it certain which rows a crash of the machine would leave.
             match LogReader::open(&self.dir)?.remove_leftovers(self.committed) {
-Err(DiskError::Io(error)) => {
-    let folder = self.dir.chunks().0;
-    tracing::error!(%error, folder = %folder.display(), "cannot remove the chunks that a crash may have left");
-}
-removed => removed?,
-}
+                Err(DiskError::Io(error)) => {
+                    let folder = self.dir.chunks().0;
+                    let folder = folder.display();
+                    tracing::error!(%error, %folder, "cannot remove the chunks that a crash may have left");
+                }
+                removed => removed?,
+            }
             Ok(self.dir.erase_chunks(&chunks)?)
         });
         // The next start then checks the whole file, and salvages it.
         secured
             .inspect_err(|error| {
                 if error.is_corrupt() {
-                    self.dir.snapshot().discard()
+                                        self.dir.snapshot().discard();
+
                 }
             })
             .map_err(|error| OpenError::new(&path, &error))

@@ -15,7 +15,7 @@ pub(crate) enum Cause {
     #[error("it is in use by another servidor: stop that first")]
     InUse,
     #[error(
-        "it is damaged: {0}. Keep it. Only if a majority of the disks is healthy, run `papo disk set-aside` on this one and start again: it then \
+        "it is damaged: {0}. Keep it. Only if a majority of the disks is healthy, run `papo disk set-aside --force` on this one and start again: it then \
          copies the log from the others"
     )]
     Damaged(String),
@@ -45,7 +45,7 @@ pub(super) fn mixed(old: &[&PathBuf], is_majority_converted: bool) -> Failure {
     let names: Vec<_> = old.iter().map(|dir| dir.display().to_string()).collect();
     let remedy = if is_majority_converted {
         let commands: Vec<_> =
-            names.iter().map(|dir| format!("`papo disk set-aside --data {dir}`")).collect();
+            names.iter().map(|dir| format!("`papo disk set-aside --force --data {dir}`")).collect();
         format!("Run {} and start again: the log is then copied from the others", commands.join(" and "))
     } else {
         "The converted disks are no majority. Put the missing ones back, or go back to the original on every disk \

@@ -156,7 +156,7 @@ fn an_old_disk_does_not_join_disks_that_were_converted_earlier() {
     dirs[0] = old[0].path().to_owned();
     let told = convert_all(home.path(), &dirs).unwrap_err().to_string();
     assert!(
-        told.contains(&format!("`papo disk set-aside --data {}` and start", dirs[0].display())),
+        told.contains(&format!("`papo disk set-aside --force --data {}` and start", dirs[0].display())),
         "{told}"
     );
     dirs[1] = old[1].path().to_owned();

@@ -50,7 +50,7 @@ impl<B> ClientRequests<B> {
             match replica.condition_of(held.entry) {
                 Some(Condition::Lost) => answers.extend(self.leave_to_others(now, replica, held.token)),
                 _ if now.instant >= held.until => {
-                    answers.extend(self.leave_to_others(now, replica, held.token))
+                    answers.extend(self.leave_to_others(now, replica, held.token));
                 }
                 Some(_) => self.held_reads.push(held),
                 None => answers.extend(self.readable(now, replica, held.token)),

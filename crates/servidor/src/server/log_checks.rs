@@ -152,18 +152,22 @@ impl<N: Net> Server<N> {
                 if self.log_checks.lost_texts.contains(&first) {
                     self.indexing.views().rebuild_search_index();
                 }
-                self.log_checks.history.note_repair(self.clocks.now().wall, count)
+                self.log_checks.history.note_damage(self.clocks.now().wall, count)
             }
-            Notice::EntryLost(_) | Notice::TextLost(_) => !self.log_checks.scrub.is_sweeping(),
+                        Notice::TextLost(index) => {
+                self.log_checks.lost_texts.push(index);
+                self.log_checks.history.note_damage(self.clocks.now().wall, 0)
+            }
+            // Every start finds it again, so it is no occasion.
+            Notice::EntryLost(_) => !self.log_checks.scrub.is_sweeping(),
+
             _ => false,
         };
         // Damage seldom comes alone.
         if is_news {
             self.begin_sweep();
         }
-        if let Notice::TextLost(index) = notice {
-            self.log_checks.lost_texts.push(*index);
-        }
+        
     }
 
     fn begin_sweep(&mut self) {

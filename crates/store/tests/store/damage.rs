@@ -1,4 +1,4 @@
-//! A damaged log is refused, whatever the damage, and stays as it is.
+//! Damage to a log is detected, whatever it is, and changes no file unless a salvage is asked for.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -181,7 +181,7 @@ fn a_removed_entry_is_detected() {
         assert!(scan(&crashed.dir).unwrap_err().is_corrupt(), "entry {index}");
         let store = open_again(&crashed.dir).unwrap();
         let read = store.reader().unwrap().read(index, 1, usize::MAX);
-        assert!(matches!(read, Err(ReadError::Corrupt { .. })), "{read:?}");
+        assert!(matches!(read, Err(ReadError::DamagedEntry { index: at, .. }) if at == index), "{read:?}");
     }
 }
 
@@ -272,7 +272,7 @@ fn a_log_without_its_mark_is_opened() {
 }
 
 #[test]
-fn damage_found_at_run_time_is_reported_once() {
+fn damage_found_at_run_time_is_reported_and_stops_nothing() {
     let crashed = crashed();
     // The content of a row, which nothing checks before it is read, and copies that SQLite left in unused space.
     let path = crashed.dir.join("log.db");
@@ -285,12 +285,13 @@ fn damage_found_at_run_time_is_reported_once() {
     }
     fs::write(&path, bytes).unwrap();
     let started = start(Store::open(&crashed.dir).unwrap());
-    for _ in 0..3 {
-        let read = support::ask(|reply| started.running.reader.read(10, 20, usize::MAX, reply));
-        assert!(matches!(read, Err(ReadError::Corrupt { .. })), "{read:?}");
-    }
-    assert!(matches!(started.event(), StoreEvent::Failed { kind: DiskErrorKind::Corrupt, .. }));
+        let before = support::ask(|reply| started.running.reader.read(10, 20, usize::MAX, reply)).unwrap();
+    assert!(before.into_iter().eq((10..17).map(|index| entry(1, index))));
+    let read = support::ask(|reply| started.running.reader.read(17, 20, usize::MAX, reply));
+    assert!(matches!(read, Err(ReadError::DamagedEntry { index: 17, .. })), "{read:?}");
+    assert!(matches!(started.event(), StoreEvent::Damaged { index: 17, .. }));
+
     let sound = support::ask(|reply| started.running.reader.read(20, 5, usize::MAX, reply)).unwrap();
     assert_eq!(sound[0], entry(1, 20));
-    assert!(started.events.try_recv().is_err());
+        started.store(append(3, 2050, 2051));
 }

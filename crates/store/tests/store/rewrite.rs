@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use papo_chat::ViewUpdate;
 use papo_protocol::log::{DiskWrite, Entry, Epoch, ErasableData, Index, Vote};
-use papo_store::{DiskErrorKind, RewriteStatus, StoreEvent};
+use papo_store::{DAMAGED, RewriteStatus, StoreEvent};
 use rusqlite::Connection;
 use rustix::fs::{FallocateFlags, fallocate, statvfs};
 
@@ -224,19 +224,22 @@ fn the_log_is_not_replaced_during_a_read_or_under_another_program() {
 }
 
 #[test]
-fn a_damaged_or_missing_row_stops_the_store_and_the_log_stays() {
+fn a_damaged_or_missing_row_is_reported_and_leaves_a_hole_in_the_fresh_file() {
     for damage in ["UPDATE log SET time = 1 WHERE idx = 1000", "DELETE FROM log WHERE idx = 1000"] {
         let dir = tempfile::tempdir().unwrap();
         let file = dir.path().join("log.db");
         let log = Log::with_erased_texts(dir.path())
             .restart(|| Connection::open(&file).unwrap().execute_batch(damage).unwrap());
-        let before = fs::read(&file).unwrap();
-        log.started.running.writer.rewrite_for(PATIENCE);
+        let writer = &log.started.running.writer;
+        writer.rewrite_for(PATIENCE);
         let event = log.started.event();
-        assert!(matches!(event, StoreEvent::Failed { kind: DiskErrorKind::Corrupt, .. }), "{event:?}");
-        drop(log);
-        assert!(fs::read(&file).unwrap() == before);
-        assert!(!dir.path().join(COPY).exists());
+        assert!(matches!(event, StoreEvent::Damaged { index: 1000, .. }), "{event:?}");
+        wait_until("the log is rewritten", || writer.rewrite_status().completed == 1);
+        assert!(dir.path().join(DAMAGED).join("log.db").exists());
+        let read = ask(|reply| log.started.running.reader.read(1, usize::MAX, usize::MAX, reply));
+        assert!(read.unwrap() == log.expected[..999]);
+        log.started.store(DiskWrite::Repair(vec![Arc::new(written(1, 1000))]));
+        log.assert_intact();
     }
 }
 

@@ -87,6 +87,11 @@ pub(crate) fn open_again(dir: &Path) -> Result<Store, OpenError> {
     while_locked(|| Store::open(dir), |error| matches!(error, OpenError::AlreadyInUse { .. }))
 }
 
+/// Opens a store that was open before, even if its log is damaged.
+pub(crate) fn salvage(dir: &Path) -> Result<Store, OpenError> {
+    while_locked(|| Store::open_or_salvage(dir), |error| matches!(error, OpenError::AlreadyInUse { .. }))
+}
+
 /// Sets aside a log that was open before.
 pub(crate) fn set_aside(dir: &Path) -> Result<PathBuf, SetAsideError> {
     let is_locked = |error: &_| matches!(error, SetAsideError::Claim(OpenError::AlreadyInUse { .. }));
@@ -151,7 +156,11 @@ pub(crate) enum Refused {
 
 impl Refused {
     pub(crate) fn is_corrupt(&self) -> bool {
-        matches!(self, Self::Open(OpenError::Corrupt { .. }) | Self::Read(ReadError::Corrupt { .. }))
+                matches!(
+            self,
+            Self::Open(OpenError::Corrupt { .. })
+                | Self::Read(ReadError::Corrupt { .. } | ReadError::DamagedEntry { .. })
+        )
     }
 }
 

@@ -2,9 +2,11 @@
 
 use std::sync::Arc;
 
-use papo_chat::replica::{Ack, Batch, Heartbeat, Hello, Message, Submission, VoteGranted};
+use papo_chat::replica::{
+    Ack, Batch, Copies, CopiesRequest, Heartbeat, Hello, Message, Submission, VoteGranted,
+};
 use papo_fuzz::values::{bootstrap, lamport, number, position, run, server_id, text, wall, write_request};
-use papo_protocol::log::{ClusterId, Entry, NameRef, Position};
+use papo_protocol::log::{ClusterId, Entry, Findings, NameRef, Position, StoredEntry};
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
@@ -122,13 +124,35 @@ fn of_the_election() -> BoxedStrategy<Message> {
     .boxed()
 }
 
+fn of_a_repair() -> BoxedStrategy<Message> {
+    prop_oneof![
+        (any::<u64>(), number(), 0..2000_u64, vec(position(), 0..4)).prop_map(
+            |(attempt, before, more, epoch_ends)| {
+                let range = before + 1..=before + 1 + more;
+                Message::CopiesRequest(CopiesRequest { attempt, range, epoch_ends })
+            }
+        ),
+        (any::<u64>(), [number(), number()], run(), any::<bool>()).prop_map(
+            |(attempt, [matches_up_to, erased_up_to], (previous, entries), is_whole)| {
+                let range = previous.index + 1..=previous.index + 1 + entries.len() as u64;
+                let entries = entries.into_iter().map(|entry| StoredEntry { entry, is_whole }).collect();
+                let found = Findings { range, entries };
+                Message::Copies(Copies { attempt, matches_up_to, erased_up_to, found })
+            }
+        ),
+    ]
+    .boxed()
+}
+
 /// Any message.
 pub(super) fn message() -> BoxedStrategy<Message> {
     prop_oneof![
         2 => hello(),
         2 => heartbeat(),
         6 => of_the_log(),
-        6 => of_the_election(),
+                6 => of_the_election(),
+        2 => of_a_repair(),
+
         2 => (number(), number(), any::<u64>())
             .prop_map(|(epoch, match_index, heartbeat_sent_at)| {
                 Message::Ack(Ack { epoch, match_index, heartbeat_sent_at })
