@@ -254,7 +254,7 @@ impl Window {
 impl Item {
     fn fetched(message: PresentMessage, as_of: Index) -> Self {
         let message = message.without_details();
-        Self { is_deleted: message.message.is_none(), message, as_of }
+        Self { is_deleted: message.message.is_none() && !message.text_lost, message, as_of }
     }
 
     /// Applies a record about this message, or about one of its replies.
@@ -269,6 +269,7 @@ impl Item {
                 }
                 if let Some(text) = edit.message.as_str() {
                     (message.message, message.mentions) = (Some(text.to_owned()), names(&edit.mentions));
+                    message.text_lost = false;
                     message.mentions_all = edit.mentions_all.0;
                 }
             }
@@ -288,6 +289,7 @@ impl Item {
             Operation::DeleteMessage(delete) if delete.target == message.index => {
                 self.is_deleted = true;
                 (message.message, message.edited, message.pinned) = (None, None, false);
+                message.text_lost = false;
                 (message.mentions, message.mentions_all) = Default::default();
                 (message.pinned_by, message.pinned_at) = (None, None);
                 message.reactions.clear();

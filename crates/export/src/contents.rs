@@ -73,14 +73,14 @@ impl Census {
         let activity = self.conversations.entry(message.conversation).or_default();
         self.people.insert(message.author);
         activity.first = activity.first.into_iter().chain(timestamp::parse(&message.present.timestamp)).min();
-        let Some(text) = &message.present.message else { return Mentions::default() };
+        let Some(text) = message.present.text_or_loss() else { return Mentions::default() };
         activity.messages += 1;
         let mentions = Mentions::of(message, &self.accounts, &self.holders);
         self.people.extend(mentions.people().chain(message.pinned_by).chain(message.missed.iter().copied()));
         self.quotes.expect(text);
         self.people.extend(message.reactions.iter().flat_map(|(_, people)| people));
         self.file_bytes += message.present.files.iter().map(|file| file.size).sum::<u64>();
-        let texts = message.reactions.iter().map(|(emoji, _)| emoji).chain([text]);
+        let texts = message.reactions.iter().map(|(emoji, _)| emoji.as_str()).chain([text]);
         for word in texts.flat_map(|text| text.split(':').skip(1)) {
             if let Some((_, is_used)) = self.emoji.get_mut(word) {
                 *is_used = true;

@@ -108,7 +108,9 @@ impl Timelines {
 fn message(found: TakeoutMessage, mentions: Mentions) -> Message {
     let TakeoutMessage { present, author, reactions, pinned_by, missed, .. } = found;
     let bare = Message { index: present.index, author, ..Message::default() };
-    let Some(text) = present.message else { return Message { absence: Some(Absence::Deleted), ..bare } };
+    let Some(text) = present.text_or_loss().map(str::to_owned) else {
+        return Message { absence: Some(Absence::Deleted), ..bare };
+    };
     Message {
         text,
         link: present.link,

@@ -124,6 +124,7 @@ impl Writer<'_> {
                 Some(say!("{replies} respostas: /topico {label}", "{replies} replies: /thread {label}"))
             }
         });
+        let loss = message.text_lost.then(|| say!("(o texto se perdeu)", "(the text is lost)"));
         let line = self.message(&Message {
             label: Some(label),
             time: timestamp::parse(&message.timestamp),
@@ -132,7 +133,7 @@ impl Writer<'_> {
             color: message.color,
             to,
             answers: message.reply_to.map(|root| answered(self.label(root), message.also_to_channel)),
-            text: message.message.as_deref(),
+            text: message.message.as_deref().or(loss.as_deref()),
             files: message.files.iter().collect(),
             mentions: Mentioned {
                 users: message.mentions.iter().map(String::as_str).collect(),

@@ -1,10 +1,10 @@
 import { h, icon, reconcile } from '../dom.js';
-import { hasContent } from '../logic/entry.js';
 import { referencesOf } from '../logic/forwards.js';
 import { labelOf } from '../logic/store.js';
 import { addressOfMessage } from '../route.js';
 import { t } from '../settings.js';
 import { clockVersion, timeFormat } from '../time.js';
+import { absenceOf } from './absence.js';
 import { drawAttachments } from './attachments.js';
 import { drawText } from './message-text.js';
 import { savedMark } from './saved-mark.js';
@@ -66,7 +66,7 @@ function drawCard(entry, client) {
       h('a', { class: 'name', href: addressOfMessage(entry.link ?? ''), title: t.forwarding.open },
         `${placeOf(entry, client)} · ${moment.format(new Date(entry.timestamp))}`)),
     words.length > 0 && drawText(words, entry, client, { isInCard: true }),
-    !hasContent(entry) && h('p', { class: 'deleted' }, t.timeline.fileRemoved),
+    absenceOf(entry) && h('p', { class: 'deleted' }, absenceOf(entry)),
     entry.edited && h('span', { class: 'edited' }, t.timeline.edited),
     // A card holds no cards, so messages that refer to each other cannot fill the page.
     forwarded && h('a', { class: 'forwarded', href: addressOfMessage(forwarded) }, icon('share'), t.forwarding.mark),

@@ -1,9 +1,9 @@
-import { hasContent } from '../logic/entry.js';
 import { referencesOf } from '../logic/forwards.js';
 import { labelled } from '../logic/mention-names.js';
 import { plainText } from '../logic/tree.js';
 import { t } from '../settings.js';
 import { timeFormat } from '../time.js';
+import { absenceOf } from './absence.js';
 import { savedText } from './saved-mark.js';
 import { kindOfWrite, waitingOn } from './waiting.js';
 
@@ -25,10 +25,9 @@ export function describeMessage(row, client) {
   const { files = [], write } = entry;
   const { words, forwarded } = referencesOf(entry);
   const reactions = Object.values(entry.reactions ?? {}).flat().length;
-  const absent = entry.text === '' ? t.timeline.fileRemoved : t.timeline.deleted;
   return [
     write?.failure && (entry.link ? t.timeline.editFailed : t.timeline.failed),
-    hasContent(entry) ? shorten(plainText(labelled(words, entry, client))) : absent,
+    absenceOf(entry) ?? shorten(plainText(labelled(words, entry, client))),
     entry.text && entry.edited && t.timeline.edited,
     row.callState && t.calls[row.callState],
     row.callDetail,

@@ -11,6 +11,7 @@ import { isRoom } from '../logic/store.js';
 import { addressOfMessage, routeTo } from '../route.js';
 import { t } from '../settings.js';
 import { timeFormat } from '../time.js';
+import { absenceOf } from './absence.js';
 import { drawAttachments } from './attachments.js';
 import { drawMessageBlocks } from './bot/controls.js';
 import { drawEphemeral } from './bot/ephemeral.js';
@@ -152,7 +153,7 @@ function drawMessage(row, client) {
       entry.thread_title && !isInThread && h('p', { class: 'thread-title', dir: 'auto' }, entry.thread_title),
       hasLayout && blocks,
       words.length && !hasLayout ? drawText(poll?.question ?? words, entry, client, { isSought: isFound })
-        : !hasContent(entry) && h('p', { class: 'deleted' }, text === '' ? t.timeline.fileRemoved : t.timeline.deleted),
+        : absenceOf(entry) && h('p', { class: 'deleted' }, absenceOf(entry)),
       text && edited && h('span', { class: 'edited', title: moment.format(new Date(edited)) }, t.timeline.edited),
       failure && drawFailure(write, failure, client),
       own && words.length > 0 && !failure && mark,

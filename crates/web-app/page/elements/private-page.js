@@ -109,6 +109,7 @@ export class PrivatePage extends View {
   /** @param {Conversation} conversation @param {Entry} entry @returns {string} */
   #lineOf({ group }, entry) {
     if (entry.deleted) return t.timeline.deleted;
+    if (entry.text_lost) return t.timeline.textLost;
     const text = summaryOf(gistOf(withLabels(entry, this.client), t.forwarding.mark), entry.files).slice(0, LONGEST);
     if (entry.own) return `${t.frame.you}: ${isolate(text)}`;
     return group ? `${this.client.people.inSentence(entry.from)}: ${isolate(text)}` : text;

@@ -22,6 +22,7 @@ import { carryControls } from './bots/controls.js';
  * @property {string} [color]  The colour of a bar beside it.
  * @property {string} timestamp
  * @property {string | null} [text]
+ * @property {boolean} [text_lost]  Whether damaged disks have lost the text, which is then empty.
  * @property {TextNode[]} [tree]
  * @property {import('./files/display.js').FileInfo[]} [files]
  * @property {string[]} [lost_files]  The ids of those files and thumbnails that the chat has lost.
@@ -77,7 +78,7 @@ export const withoutContent = ({ index, id, asOf, from, own, bot, timestamp, lin
 
 /** Converts a whole message, of an answer or of an event. @param {any} message @param {Origin} origin @returns {Entry} */
 export const ofMessage = ({ user: from, message: text, ...rest }, { id, reader, asOf }) =>
-  ({ ...rest, id, from, text, own: from === reader, deleted: text === null, asOf });
+  ({ ...rest, id, from, text: rest.text_lost ? '' : text, own: from === reader, deleted: text === null && !rest.text_lost, asOf });
 
 /** Converts an item of `events` in an answer, or its event. @param {any} happening @param {Origin} origin @returns {Entry} */
 export function ofHappening({ index, timestamp, service, by, from = by, user, subject, title, days, remove }, { id, reader, asOf }) {

@@ -253,6 +253,7 @@ export default {
     yesterday: 'Yesterday',
     toNewest: 'Jump to the newest',
     deleted: 'Message deleted',
+    textLost: 'The text was lost to a disk failure',
     edited: '(edited)',
     deleteTitle: 'Delete this message?',
     deleteText: 'Its text disappears for everybody. This cannot be undone.',

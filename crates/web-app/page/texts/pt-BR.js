@@ -259,6 +259,7 @@ export default {
     yesterday: 'Ontem',
     toNewest: 'Ir para as mais novas',
     deleted: 'Mensagem apagada',
+    textLost: 'O texto se perdeu por falha de disco',
     edited: '(editada)',
     deleteTitle: 'Apagar esta mensagem?',
     deleteText: 'O texto some para todos, e não dá para voltar atrás.',

@@ -78,3 +78,22 @@ fn a_status_that_has_ended_before_an_upgrade_is_erased_once_that_is_finished() {
     chat.end_statuses();
     assert!(!is_in_log(&chat, "no médico"));
 }
+
+#[test]
+fn a_lost_text_is_told_from_a_deleted_one_until_it_is_edited() {
+    let mut chat = team();
+    let [lost, deleted] = ["perdido", "apagado"].map(|text| say(&mut chat, "bia", "geral", text));
+    reply(&mut chat, "bia", deleted);
+    chat.must("bia", "delete", json!({"target": deleted}));
+    let lose = |chat: &mut MemoryChat, entry: Index| chat.tables.log[entry as usize - 1].erase_text();
+    let shown = |chat: &mut MemoryChat| {
+        let page = page(chat, json!({"after": lost - 1}));
+        Value::from_iter(list(&page["messages"]).iter().map(|it| json!([it["message"], it["text_lost"]])))
+    };
+    lose(&mut chat, lost);
+    assert_eq!(shown(&mut chat), json!([[null, true], [null, null]]));
+    let edit = chat.must("bia", "edit", json!({"target": lost, "message": "de novo"}));
+    assert_eq!(shown(&mut chat), json!([["de novo", null], [null, null]]));
+    lose(&mut chat, edit);
+    assert_eq!(shown(&mut chat), json!([[null, true], [null, null]]));
+}

@@ -43,7 +43,7 @@ pub(super) fn message(
     names: &Names,
     root: &str,
 ) -> Value {
-    let markdown = message.message.as_deref().unwrap_or_default();
+    let markdown = message.text_or_loss().unwrap_or_default();
     let mut shown = json!({ "type": "message", "text": mrkdwn(markdown, &message.mentions, names) });
     if let Some(ts) = Timestamp::of_link(&message.link) {
         shown["ts"] = ts.to_string().into();
@@ -73,7 +73,7 @@ pub(super) fn message(
     if message.also_to_channel {
         shown["subtype"] = "thread_broadcast".into();
     }
-    if message.message.is_none() {
+    if message.text_or_loss().is_none() {
         shown["subtype"] = "tombstone".into();
     }
     if message.pinned {

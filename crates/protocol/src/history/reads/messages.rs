@@ -112,7 +112,7 @@ pub struct PresentMessage {
     pub index: Index,
     /// Its author.
     pub user: String,
-    /// Its text; `None` if it is deleted.
+    /// Its text; `None` if it is deleted, or if the text is lost.
     pub message: Option<String>,
     /// When it was written.
     pub timestamp: String,
@@ -197,9 +197,17 @@ pub struct PresentMessage {
     /// The call that it has started.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub call_state: Option<CallSummary>,
+    /// Whether damaged disks have lost its text. The message is not deleted, and its author can edit it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub text_lost: bool,
 }
 
 impl PresentMessage {
+    /// Its text, for a format that cannot mark a lost one in any other way. `None` if it is deleted.
+    pub fn text_or_loss(&self) -> Option<&str> {
+        self.message.as_deref().or(self.text_lost.then_some("(The text of this message is lost.)"))
+    }
+
     /// The message without what other entries and the servidor have added to it: its preview, controls, repliers and the like.
     #[must_use]
     pub fn without_details(self) -> Self {

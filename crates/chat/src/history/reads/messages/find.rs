@@ -8,7 +8,7 @@ use papo_protocol::query::Messages;
 use papo_protocol::{ConversationId, MessageLink, Timeline};
 
 use crate::history::reads::repliers::last_repliers;
-use crate::views::{ALL, Call, List, Order, Row, RowKind, Tables, follows, present};
+use crate::views::{ALL, Call, List, Order, Row, RowKind, Tables, follows, present, was_accepted};
 
 /// The most events on each side of a page's starting point. One more is read, which shows that they do not all fit.
 pub(super) const MAX_EVENTS: usize = 500;
@@ -17,6 +17,8 @@ pub(super) const MAX_EVENTS: usize = 500;
 pub(crate) struct Stored {
     /// With its present text.
     pub(crate) entry: Entry,
+    /// Whether that text is missing, although nothing has deleted the message.
+    pub(super) is_text_lost: bool,
     pub(super) last_edit: Option<Entry>,
     pub(crate) reactions: Vec<Row>,
     pub(super) replies: u64,
@@ -51,6 +53,7 @@ impl Stored {
         }
         Some(Self {
             entry,
+            is_text_lost: false,
             last_edit: None,
             reactions: Vec::new(),
             replies: 0,
@@ -303,6 +306,9 @@ impl Finder<'_> {
         let is_erased = entry.payload.operation()?.text()?.as_str().is_none();
         let edit = is_erased.then(|| tables.get(List::Revisions, index)).flatten().filter(|edit| *edit != 0);
         present(tables, &mut entry);
+        let is_text_lost = entry.payload.operation()?.text()?.as_str().is_none()
+            && tables.get(List::Revisions, index) != Some(0)
+            && was_accepted(tables, &entry);
         let (mut replies, mut last_reply) = (0, None);
         tables.scan(List::Thread(index), ALL, Order::Ascending, &mut |row| {
             (replies, last_reply) = (replies + 1, Some(row.index));
@@ -312,6 +318,7 @@ impl Finder<'_> {
         Some(Stored {
             newcomers: if may_mention { self.newcomers(index, edit.unwrap_or(index)) } else { Vec::new() },
             entry,
+            is_text_lost,
             details: tables
                 .all(List::Details(index))
                 .iter()

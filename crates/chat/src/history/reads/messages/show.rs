@@ -172,6 +172,7 @@ pub(crate) fn message(
     Some(PresentMessage {
         index: record.index,
         message: record.text().map(str::to_owned),
+        text_lost: stored.is_text_lost,
         timestamp: timestamp::format(record.time),
         link: record.link(),
         edited: edit.as_ref().map(|edit| timestamp::format(edit.time)),
