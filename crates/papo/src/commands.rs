@@ -121,7 +121,7 @@ enum Papo {
     Members,
     /// Move a servidor's unreadable data aside or back, or give a restored disk a new identity
     Disk,
-    /// Check and repair the copies of files; list and delete lost files
+    /// Check and repair files and the log; list and give up what is lost
     Files,
     /// Create or replace the keys of services, operators and clients
     Keys,

@@ -1,37 +1,37 @@
-//! `papo files`: checks and repairs the copies of files, and lists and deletes those that are lost.
+//! `papo files`: checks and repairs the copies of files and of the log, and lists and gives up what is lost.
 
+mod check;
+mod forget;
+mod log;
+mod servidor;
 mod summary;
 
-use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::io::stdout;
 use std::process::ExitCode;
-use std::thread;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
-use papo_protocol::wire::admin::MemberStatus;
-use papo_protocol::wire::files::{FilesReport, FilesRequest, PAGE};
-use papo_protocol::{FileId, LostFile};
-use papo_service::stage::Stage;
+use papo_protocol::FileId;
+use papo_protocol::log::Index;
+use papo_protocol::wire::files::{FilesRequest, PAGE};
 use papo_service::{Boot, Failure, Settings, print_line};
-use papo_transport::{HostPort, ZmqContext};
 
+pub(crate) use self::check::{Copies, check_copies};
+use self::servidor::{Servidor, require_answers};
 use self::summary::Summary;
-use crate::ask::Client;
 use crate::consent::Consent;
-use crate::members::Work;
 use crate::operator::{PATIENCE, Servidores};
 
 /// The time between two questions to a servidor.
 const PAUSE: Duration = Duration::from_millis(250);
 
-/// Checks and repairs the copies of files; lists and deletes the files that are lost
+/// Checks and repairs the copies of files and of the log; lists and gives up what is lost
 ///
-/// The servidores also check and repair their files slowly by themselves. This command asks each of them (port 5570, or 5580
-/// and so on with `papo local`), never a broker.
+/// The servidores also check and repair their files and their logs slowly by themselves. This command asks each of them (port 5570,
+/// or 5580 and so on with `papo local`), never a broker. So it also works without a coordinator.
 ///
-/// Exit codes: 0 all is well, or deleted; 1 a file is lost, a copy is bad, or something could not be checked or deleted; 64 usage;
-/// 78 configuration.
+/// Exit codes: 0 all is well, or given up; 1 something is lost, a copy is bad, or something could not be checked or given up;
+/// 64 usage; 78 configuration.
 #[derive(clap::Parser)]
 #[command(name = "papo files", version)]
 pub(crate) struct Files {
@@ -49,20 +49,22 @@ pub(crate) struct Files {
 
 #[derive(clap::Subcommand)]
 enum Action {
-    /// Read every copy now, and repair the bad ones, also those that were given up
+    /// Read every copy of the log and of the files now, and repair the bad ones, also those that were given up
     ///
     /// The servidores go on if this command is interrupted. One of them downloads all files in the bucket. The check slows to 5 MiB
-    /// a second while people keep writing. Run it before you remove a servidor or empty its disk. A servidor gives a copy up when it
-    /// has vanished three times, until this check or a restart.
+    /// a second while people keep writing. Run it before you remove a servidor or empty its disk. A servidor gives its copy of a file up
+    /// when it has vanished three times, until this check or a restart.
     Check {
         /// The bucket's address has changed and is right, so the objects that are missing there are lost
         #[arg(long)]
         trust_bucket: bool,
     },
-    /// Show the lost files and the bad copies that are known, without checking. This is the default
+    /// Show the lost files, entries and texts, and the bad copies that are known, without checking. This is the default
     ///
     /// A file is lost when every servidor lacks one of its chunks, or the bucket has lost it. Its name is shown only if every member
     /// may see it. With --json, each file has its `bucket_folder`, or the `entries` of its chunks.
+    ///
+    /// An entry of the log is lost when no servidor has a good copy. If only its text is lost, the chat goes on without that text.
     Lost,
     /// Delete lost files for good, wherever they are. Their messages stay
     ///
@@ -77,6 +79,20 @@ enum Action {
         #[command(flatten)]
         consent: Consent,
     },
+    /// Give up lost texts, so that they are no longer named or looked for. Their messages stay, without a text
+    ///
+    /// The servidores check their logs first, because a copy may have come back. All of them must answer. Editing or deleting a
+    /// message also ends the alarm about its text. An entry that is lost as a whole cannot be given up: see `papo status`.
+    Forget {
+        /// The entries that `papo files lost` shows
+        #[arg(value_name = "ENTRY", required_unless_present = "all")]
+        entries: Vec<Index>,
+        /// Give up all lost texts
+        #[arg(long, conflicts_with = "entries")]
+        all: bool,
+        #[command(flatten)]
+        consent: Consent,
+    },
 }
 
 impl Settings for Files {}
@@ -87,15 +103,16 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
 
 fn files(boot: Boot<Files>) -> Result<(), Failure> {
     let Files { action, servidores, json, timeout } = boot.settings;
-    let patience = PATIENCE.min(timeout);
-    let membership = Work::new(boot.context.clone(), &servidores.addresses(), patience)?.look()?;
-    let mut members: Vec<_> =
-        membership.servidores.iter().filter(|member| member.is_voter || member.alive).collect();
-    // A servidor whose disk is being replaced is listed twice.
-    members.sort_by_key(|member| (&member.name, !member.alive));
-    members.dedup_by_key(|member| &member.name);
-    let mut servidores: Vec<_> =
-        members.into_iter().map(|member| Servidor::new(&boot.context, member, patience)).collect();
+    let mut servidores = Servidor::find_all(&boot.context, &servidores.addresses(), PATIENCE.min(timeout))?;
+    if let Some(Action::Forget { entries, all, consent }) = action {
+        let count = forget::forget(&mut servidores, (!all).then_some(entries), consent, timeout)?;
+        if json {
+            print_line(stdout(), format_args!("{:#}", serde_json::json!({ "forgotten": count })));
+        } else {
+            print_line(stdout(), format_args!("Gave up {}.", summary::count(count, "lost text")));
+        }
+        return Ok(());
+    }
     if let Some(Action::Check { trust_bucket }) = action {
         let request = FilesRequest {
             // Each must trust the bucket before the first asks the others about an object.
@@ -105,7 +122,8 @@ fn files(boot: Boot<Files>) -> Result<(), Failure> {
         for servidor in &mut servidores {
             servidor.ask(&request);
         }
-        check(&mut servidores, true, timeout);
+        check::logs(&mut servidores, timeout);
+        check::files(&mut servidores, true, timeout);
     }
     servidores.iter_mut().for_each(Servidor::list_lost);
     let summary = Summary::new(&servidores, matches!(action, Some(Action::Check { .. })));
@@ -129,42 +147,19 @@ fn files(boot: Boot<Files>) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Starts a check at each servidor, and waits for their ends.
-fn check(servidores: &mut [Servidor], with_bucket: bool, timeout: Duration) {
-    let mut request = FilesRequest { check: true, check_bucket: with_bucket, ..FilesRequest::default() };
-    for servidor in &mut *servidores {
-        servidor.ask(&request);
-        request.check_bucket &= servidor.link.is_err();
-    }
-    let mut stage = Stage::new("checking files", "chunks");
-    let (mut last_done, mut deadline) = (0, Instant::now() + timeout);
-    while servidores.iter().any(Servidor::is_checking) && Instant::now() < deadline {
-        thread::sleep(PAUSE);
-        for servidor in servidores.iter_mut().filter(|servidor| servidor.is_checking()) {
-            servidor.ask(&FilesRequest::default());
-        }
-        let checks = servidores.iter().filter_map(|servidor| servidor.report.check);
-        let done = checks.clone().map(|check| check.done).sum();
-        stage.reached(done, Some(checks.map(|check| check.chunks).sum()));
-        if done != last_done {
-            (last_done, deadline) = (done, Instant::now() + timeout);
-        }
-    }
-}
-
 /// Deletes files, if a new check still finds them lost.
 fn delete(servidores: &mut [Servidor], files: &[FileId], timeout: Duration) -> Result<(), Failure> {
     if files.is_empty() {
         return Ok(());
     }
-    require_answers(servidores)?;
+    require_answers(servidores, "deleted")?;
     require_lost(servidores, files)?;
     let mut lost = servidores.iter().flat_map(|servidor| servidor.lost.values());
     let with_bucket = lost.any(|file| file.bucket_folder.is_some());
     // One is enough, because it asks all others about each chunk that it lacks.
-    check(&mut servidores[..1], with_bucket, timeout);
+    check::files(&mut servidores[..1], with_bucket, timeout);
     servidores.iter_mut().for_each(Servidor::list_lost);
-    require_answers(servidores)?;
+    require_answers(servidores, "deleted")?;
     if !servidores[0].report.check.is_some_and(|check| check.is_finished && check.unchecked == 0) {
         return Err(Failure::failed(
             "nothing was deleted, because not all files could be checked: see `papo files check`",
@@ -172,17 +167,6 @@ fn delete(servidores: &mut [Servidor], files: &[FileId], timeout: Duration) -> R
     }
     require_lost(&servidores[..1], files)?;
     files.chunks(PAGE).try_for_each(|some| servidores[0].delete(some, timeout))
-}
-
-fn require_answers(servidores: &[Servidor]) -> Result<(), Failure> {
-    for Servidor { name, link, .. } in servidores {
-        if let Err(why) = link {
-            return Err(Failure::failed(format!(
-                "nothing was deleted, because {name} {why}, and may have a copy"
-            )));
-        }
-    }
-    Ok(())
 }
 
 fn require_lost(servidores: &[Servidor], files: &[FileId]) -> Result<(), Failure> {
@@ -194,77 +178,4 @@ fn require_lost(servidores: &[Servidor], files: &[FileId]) -> Result<(), Failure
         }
     }
     Ok(())
-}
-
-struct Servidor {
-    name: String,
-    /// The connection, or why it is no longer asked.
-    link: Result<Client, String>,
-    patience: Duration,
-    /// Its last answer.
-    report: FilesReport,
-    lost: BTreeMap<FileId, LostFile>,
-}
-
-impl Servidor {
-    fn new(context: &ZmqContext, member: &MemberStatus, patience: Duration) -> Self {
-        let link = match member.address.parse::<HostPort>() {
-            Ok(address) if member.alive => Client::new(context, &[address], patience)
-                .map_err(|error| format!("cannot be reached ({error})")),
-            _ => Err("is down".to_owned()),
-        };
-        Self {
-            name: member.name.clone(),
-            link,
-            patience,
-            report: FilesReport::default(),
-            lost: BTreeMap::new(),
-        }
-    }
-
-    fn ask(&mut self, request: &FilesRequest) {
-        let Ok(client) = &mut self.link else { return };
-        let reply = client.exchange(request.encode(), self.patience).ok().flatten();
-        match reply.as_deref().map(FilesReport::decode) {
-            Some(Ok(report)) => self.report = report,
-            Some(Err(_)) => self.link = Err("runs an earlier release".to_owned()),
-            None => self.link = Err("does not answer".to_owned()),
-        }
-    }
-
-    fn is_checking(&self) -> bool {
-        self.link.is_ok() && self.report.check.is_some_and(|check| !check.is_finished)
-    }
-
-    fn list_lost(&mut self) {
-        self.lost.clear();
-        let mut request = FilesRequest { list_from: Some(FileId(0)), ..FilesRequest::default() };
-        while request.list_from.is_some() {
-            self.ask(&request);
-            let page = std::mem::take(&mut self.report.lost);
-            request.list_from = page.get(PAGE - 1).map(|last| last.id);
-            self.lost.extend(page.into_iter().map(|file| (file.id, file)));
-        }
-    }
-
-    fn delete(&mut self, files: &[FileId], timeout: Duration) -> Result<(), Failure> {
-        let deadline = Instant::now() + timeout;
-        let request = FilesRequest { delete: files.to_vec(), ..FilesRequest::default() };
-        loop {
-            self.ask(&request);
-            if let Err(why) = &self.link {
-                return Err(Failure::failed(format!(
-                    "{} {why}. `papo files lost` shows what is left",
-                    self.name
-                )));
-            }
-            let Some(file) = self.report.remaining.first() else { return Ok(()) };
-            if Instant::now() >= deadline {
-                return Err(Failure::failed(format!(
-                    "{file} was not deleted within {timeout:?}: a copy has come back, or the chat takes no writes. See `papo status`"
-                )));
-            }
-            thread::sleep(PAUSE);
-        }
-    }
 }

@@ -165,7 +165,7 @@ impl Settings for Local {
     }
 }
 
-/// How long the system may take until it answers.
+/// How long the system may take until it answers, before its start counts as troubled.
 const PATIENCE: Duration = Duration::from_secs(30);
 /// How long a stop waits for the read markers to be logged.
 const MARKERS_LIMIT: Duration = Duration::from_secs(3);
@@ -218,9 +218,11 @@ fn local(boot: Boot<Local>) -> Result<(), Failure> {
     let wanted = settings.servidores.filter(|_| found > 0).map(|_| system.servidores()).unwrap_or_default();
     let context =
         ZmqContext::with_keys(keys::read(&system.keys(keys::SERVICES))?).map_err(Failure::config)?;
-    let probe = probe::start(context.clone(), ports.broker_clients(1), wanted, PATIENCE);
+    let probe = probe::start(context.clone(), ports, wanted, PATIENCE);
     let mut has_answered = false;
-    let outcome = supervisor.until_answering(&shutdown, &probe, PATIENCE, &screen).and_then(|answered| {
+    let answered =
+        supervisor.until_answering(&shutdown, &probe, PATIENCE, &screen, &screen::command(&system, "status"));
+    let outcome = answered.and_then(|answered| {
         let Some(answered) = answered else { return Ok(()) };
         has_answered = true;
         if settings.servidores.is_none() {

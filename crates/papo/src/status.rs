@@ -366,6 +366,11 @@ impl StatusSearch {
             self.problems.clear();
             refusals.clear();
         }
+        let serves = |status: &&Status| status.details.as_ref().is_some_and(|details| details.serving);
+        if !statuses.iter().any(serves) && !papo_status::log_problems(&statuses).is_empty() {
+            // A broker has no servidor to ask then, so its silence is no sign of a stopped chat or of wrong keys.
+            self.problems.clear();
+        }
         let judged =
             self.key_problem.map_or_else(|| papo_status::judge(&statuses, &missing), |only| vec![only]);
         let needs_operator = judged.into_iter().map(Finding::from).collect();

@@ -9,8 +9,8 @@ use papo_service::span;
 use serde::Serialize;
 use strum::IntoStaticStr;
 
-use crate::sentences::{log_of, one_line};
-use crate::{coordinator, lacks_key, places, reach};
+use crate::sentences::{entry_count, log_of, one_line};
+use crate::{coordinator, lacks_key, log, places, reach};
 
 const ACCEPT: &str = "if the date is right, nothing needs doing, and `papo clock accept` ends the wait. Otherwise correct the \
     clock before then (docs/troubleshooting.md#the-clock-is-wrong).";
@@ -29,6 +29,12 @@ pub enum Note {
     GatewaySilent { gateway: String, silent_ms: u64 },
     /// A servidor has survived panics since it started.
     Bugs { servidor: String, count: u64 },
+    /// A servidor's log was found damaged so often lately that its disk should be replaced.
+    DiskFailing { servidor: String, occasions: u64 },
+    /// A servidor is repairing entries of its log.
+    LogMending { servidor: String, count: u64 },
+    /// A servidor's log was found damaged lately. `count` is how many entries it has repaired on this disk.
+    LogDamaged { servidor: String, count: u64, occasions: u64 },
     /// The chat has no archive of its own.
     Unprotected,
 }
@@ -48,6 +54,7 @@ pub fn notes(servidores: &[&Status], now: WallTime) -> Vec<Note> {
     if clock.due_waits_ms > 0 {
         notes.push(Note::ClockWaits { step_ms: clock.step_ms, until: after(clock.due_waits_ms) });
     }
+    notes.extend(servidores.iter().copied().flat_map(log::notes));
     notes.extend(reach::notes(servidores));
     for status in servidores {
         let count = status.details.as_ref().map_or(0, |details| details.panics);
@@ -84,6 +91,20 @@ impl Note {
                 "{servidor} has met a bug, and gone on: report the lines with \"panicked\" in {}.",
                 log_of(servidor)
             ),
+            Self::DiskFailing { servidor, occasions } => format!(
+                "The disk of {servidor} keeps failing, and has damaged its log {}: replace it once `papo files check` passes \
+                 (docs/troubleshooting.md#papodiskfailing).",
+                lately(*occasions)
+            ),
+            Self::LogMending { servidor, count } => format!(
+                "{servidor} is repairing {} of its damaged log: keep the other servidores running, because they have the copies.",
+                entry_count(*count)
+            ),
+            Self::LogDamaged { servidor, count, occasions } => format!(
+                "{servidor} has found its log damaged {}, and has repaired {} so far: look for errors of its disk, as with `sudo dmesg`.",
+                lately(*occasions),
+                entry_count(*count)
+            ),
             Self::Unprotected => {
                 "No archive protects this chat, and Papo cannot tell whether you keep backups: \
                 set up `papo archive` (docs/backups.md#set-up-the-archive)."
@@ -91,6 +112,11 @@ impl Note {
             }
         }
     }
+}
+
+fn lately(occasions: u64) -> String {
+    let times = if occasions == 1 { "once".to_owned() } else { format!("{occasions} times") };
+    format!("{times} in the last 30 days")
 }
 
 fn to_the_second(timestamp: &str) -> String {

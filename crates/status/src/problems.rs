@@ -1,10 +1,11 @@
 //! Everything that needs an operator.
 
+use papo_protocol::log::Index;
 use papo_protocol::wire::reply::{Role, Status};
 use serde::Serialize;
 use strum::IntoStaticStr;
 
-use crate::{Flaw, OLDEST_PEER_VERSION, coordinator, places, reach};
+use crate::{Flaw, OLDEST_PEER_VERSION, coordinator, log, places, reach};
 
 /// The same limit as that of the alert `PapoDiskFillsUp`.
 const LEAST_FREE_PERCENT: u128 = 15;
@@ -63,6 +64,16 @@ pub enum Problem {
     FilesGivenUp { servidor: String, count: u64 },
     /// The disk of a servidor refuses to remove deleted files.
     FilesUnerased { servidor: String },
+    /// No servidor has some entries of the log. `entries` has the first ones, and `place` is an archive that should have them.
+    EntriesLost { count: u64, entries: Vec<Index>, place: Option<String> },
+    /// The same for entries of which only a text or a name is lost.
+    TextsLost { count: u64, entries: Vec<Index>, place: Option<String> },
+    /// A servidor has failed to repair some entries of its log.
+    EntriesUnmended { servidor: String, count: u64, entries: Vec<Index> },
+    /// A servidor neither votes nor serves until another one gives it an entry.
+    WaitsForEntry { servidor: String, entries: [Index; 1] },
+    /// Damage has cost a servidor its vote, and there is no coordinator to give it back.
+    VoteLost { servidor: String },
     /// New messages get timestamps in the future.
     ClockAhead { ahead_ms: u64 },
     /// The mail server takes no mails. `reason` is what the last attempt has shown.
@@ -91,7 +102,11 @@ impl Problem {
             | Self::WrongKey
             | Self::KeysRefused { .. }
             | Self::Diverged { .. }
-            | Self::DiskFull { .. } => Urgency::Cause,
+            | Self::DiskFull { .. }
+            | Self::EntriesLost { .. }
+            | Self::EntriesUnmended { .. }
+            | Self::WaitsForEntry { .. }
+            | Self::VoteLost { .. } => Urgency::Cause,
             Self::NoAnswer
             | Self::NoCoordinator
             | Self::NoBroker
@@ -103,6 +118,7 @@ impl Problem {
             | Self::CutOff { .. }
             | Self::NotReady { .. }
             | Self::DiskFillsUp { .. }
+            | Self::TextsLost { .. }
             | Self::FilesLost { .. }
             | Self::FilesUnmended { .. }
             | Self::FilesGivenUp { .. }
@@ -135,8 +151,12 @@ pub fn judge(servidores: &[&Status], missing: &[&str]) -> Vec<Problem> {
     let has_coordinator = coordinator.is_some();
     let mut problems: Vec<_> =
         servidores.iter().filter_map(|servidor| folder_problem(servidor, has_coordinator)).collect();
-    let have_folders_cost_the_majority = 2 * problems.len() >= servidores.len() + missing.len();
-    if !has_coordinator && !have_folders_cost_the_majority {
+    problems.extend(log::log_problems(servidores));
+    let disabled = servidores
+        .iter()
+        .filter(|servidor| log::cannot_vote(servidor) || folder_problem(servidor, has_coordinator).is_some());
+    let have_disks_cost_the_majority = 2 * disabled.count() >= servidores.len() + missing.len();
+    if !has_coordinator && !have_disks_cost_the_majority {
         problems.push(Problem::NoCoordinator);
     }
     problems.extend(reach::problems(servidores));
@@ -157,15 +177,16 @@ pub fn judge(servidores: &[&Status], missing: &[&str]) -> Vec<Problem> {
         problems.extend(disk_problem(servidor));
         problems.extend(cluster_problem(servidor, servidores, has_coordinator));
     }
-    problems.extend(lost_files(with_folder()));
-    problems.extend(with_folder().flat_map(copy_problems));
+    let with_chat = || with_folder().filter(|servidor| !log::is_waiting(servidor));
+    problems.extend(lost_files(with_chat()));
+    problems.extend(with_chat().flat_map(copy_problems));
     let ahead_ms = coordinator
         .and_then(|servidor| servidor.details.as_ref())
         .map_or(0, |details| details.clock.ahead_ms);
     if ahead_ms > MOST_AHEAD_MS {
         problems.push(Problem::ClockAhead { ahead_ms });
     }
-    if furthest.rehearsal {
+    if furthest.rehearsal && !log::is_waiting(furthest) {
         problems.push(Problem::Rehearsal);
     }
     // Without a coordinator, every archiver waits or goes unheard.
@@ -221,7 +242,8 @@ fn copy_problems(status: &Status) -> Vec<Problem> {
 
 fn have_diverged(one: &Status, other: &Status) -> bool {
     let are_founded = !one.cluster.is_empty() && !other.cluster.is_empty();
-    are_founded && one.cluster != other.cluster || one.applied == other.applied && one.digest != other.digest
+    let are_comparable = one.applied == other.applied && !log::is_waiting(one) && !log::is_waiting(other);
+    are_founded && one.cluster != other.cluster || are_comparable && one.digest != other.digest
 }
 
 fn disk_problem(status: &Status) -> Option<Problem> {
@@ -250,5 +272,5 @@ fn cluster_problem(status: &Status, all: &[&Status], has_coordinator: bool) -> O
     let is_ready = matches!(status.role, Role::Coordinator | Role::Follower)
         && status.catch_up_to.is_none()
         && status.details.as_ref().is_none_or(|details| details.serving || details.disk_full);
-    (has_coordinator && !is_ready).then_some(Problem::NotReady { servidor })
+    (has_coordinator && !is_ready && !log::is_waiting(status)).then_some(Problem::NotReady { servidor })
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use papo_protocol::wire::reply::{HeardGateway, Reachability, Status};
 
-use crate::{Note, Problem, coordinator};
+use crate::{Note, Problem, coordinator, log};
 
 /// A gateway reports every second.
 const GATEWAY_SILENCE_MS: u64 = 10_000;
@@ -16,7 +16,9 @@ const FORGOTTEN_MS: u64 = 600_000;
 /// Names the first part of the way that fails, because that hides the state of the later ones.
 pub(crate) fn problems(servidores: &[&Status]) -> Vec<Problem> {
     let lacks_broker = |servidor| reach_of(servidor).is_some_and(|reach| !reach.has_broker);
-    if servidores.iter().copied().all(lacks_broker) {
+    // A servidor that waits for an entry does not serve, so its word on brokers does not count.
+    let working: Vec<_> = servidores.iter().copied().filter(|servidor| !log::is_waiting(servidor)).collect();
+    if !working.is_empty() && working.into_iter().all(lacks_broker) {
         let are_keys_refused = servidores.iter().any(|servidor| !servidor.keys_refused_by.is_empty());
         return if are_keys_refused { Vec::new() } else { vec![Problem::NoBroker] };
     }

@@ -37,6 +37,15 @@ pub fn report(servidores: &[&Status], now: WallTime) -> HealthReport {
     report
 }
 
+/// Takes out what only a present administrator may learn: the places of the archive, and which files and texts are lost.
+pub fn withhold(report: &mut HealthReport) {
+    report.archives = None;
+    report.notes.clear();
+    report.needs_operator.retain(|problem| {
+        problem.place.is_none() && problem.files.is_empty() && problem.kind != "texts_lost"
+    });
+}
+
 fn answering(status: &Status, commit: Index) -> ServidorHealth {
     let mut servidor = ServidorHealth::default();
     servidor.name.clone_from(&status.name);
@@ -75,7 +84,11 @@ fn place(place: Place) -> PlaceHealth {
     }
 }
 
-fn problem(problem: Problem) -> HealthProblem {
+fn problem(mut problem: Problem) -> HealthProblem {
+    // This may be all that explains an outage, so it must have nothing that is withheld.
+    if let Problem::EntriesLost { place, .. } = &mut problem {
+        *place = None;
+    }
     let mut shown = HealthProblem::default();
     <&str>::from(&problem).clone_into(&mut shown.kind);
     shown.text = sentence(&problem);
@@ -99,10 +112,25 @@ fn problem(problem: Problem) -> HealthProblem {
             shown.servidor = Some(servidor);
             shown.count = Some(count);
         }
+        Problem::EntriesLost { count, entries, place } | Problem::TextsLost { count, entries, place } => {
+            shown.count = Some(count);
+            shown.entries = entries;
+            shown.place = place;
+        }
+        Problem::EntriesUnmended { servidor, count, entries } => {
+            shown.servidor = Some(servidor);
+            shown.count = Some(count);
+            shown.entries = entries;
+        }
+        Problem::WaitsForEntry { servidor, entries } => {
+            shown.servidor = Some(servidor);
+            shown.entries = entries.into();
+        }
         Problem::ClockAhead { ahead_ms } => shown.ahead_ms = Some(ahead_ms),
         Problem::Missing { servidor }
         | Problem::FolderGone { servidor }
         | Problem::SetAside { servidor }
+        | Problem::VoteLost { servidor }
         | Problem::FilesUnerased { servidor }
         | Problem::DiskFull { servidor }
         | Problem::DiskFillsUp { servidor }
@@ -137,7 +165,16 @@ fn note(note: Note) -> HealthProblem {
             shown.gateway = Some(gateway);
             shown.silent_ms = Some(silent_ms);
         }
-        Note::Bugs { servidor, count } => {
+        Note::DiskFailing { servidor, occasions } => {
+            shown.servidor = Some(servidor);
+            shown.occasions = Some(occasions);
+        }
+        Note::LogDamaged { servidor, count, occasions } => {
+            shown.servidor = Some(servidor);
+            shown.count = Some(count);
+            shown.occasions = Some(occasions);
+        }
+        Note::Bugs { servidor, count } | Note::LogMending { servidor, count } => {
             shown.servidor = Some(servidor);
             shown.count = Some(count);
         }

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use papo_protocol::MAX_PLACES;
+use papo_protocol::log::Index;
 use papo_service::span;
 
 use crate::{Flaw, Problem};
@@ -11,6 +12,11 @@ const RESTART: &str =
     "On one machine, restart `papo local`, or use `systemctl restart papo` or `docker compose restart`.";
 const DISK_RUNBOOK: &str = "docs/troubleshooting.md#papodiskfull";
 const FILES_RUNBOOK: &str = "docs/troubleshooting.md#papofilesdamaged";
+const LOG_RUNBOOK: &str = "docs/troubleshooting.md#papologdamaged";
+const RESTORE: &str = "stop the chat, move its folder away, and run `papo restore DESTINATION --key FILE --data DIR`. \
+    Then start the chat, and run `papo promote`";
+const RESCUE: &str = "stop the chat, and run `papo export --from-disk DIR > backup.jsonl` with one --from-disk for each servidor. \
+    If that stops at the entry, add --skip-lost. Then move its folder away, start an empty chat, and run `papo import - < backup.jsonl`";
 
 /// The name of a place for people.
 pub fn place_name(name: &str) -> String {
@@ -29,6 +35,28 @@ pub(crate) fn log_of(process: &str) -> String {
 
 fn file_count(count: u64) -> String {
     if count == 1 { "1 file".to_owned() } else { format!("{count} files") }
+}
+
+pub(crate) fn entry_count(count: u64) -> String {
+    if count == 1 { "1 entry".to_owned() } else { format!("{count} entries") }
+}
+
+/// Names `count` entries by the `first` of them, such as "entry 7" or "entries 7, 9 and 30 more".
+pub fn entry_names(count: u64, first: &[Index]) -> String {
+    let names: Vec<_> = first.iter().map(ToString::to_string).collect();
+    let noun = if count == 1 { "entry" } else { "entries" };
+    match count.saturating_sub(first.len() as u64) {
+        0 => format!("{noun} {}", names.join(", ")),
+        more => format!("{noun} {} and {more} more", names.join(", ")),
+    }
+}
+
+/// Begins the steps that need an archive. A servidor that waits may not know of the chat's archive yet.
+fn with_archive(place: Option<&str>) -> String {
+    place.map_or_else(
+        || "With an archive".to_owned(),
+        |place| format!("With the archive {}", place_name(place)),
+    )
 }
 
 fn revive(process: &str) -> String {
@@ -80,6 +108,35 @@ pub fn sentence(problem: &Problem) -> String {
         Problem::FilesUnerased { servidor } => {
             format!("{servidor} cannot erase deleted files: check the permissions of the paths in {}.", log_of(servidor))
         }
+        Problem::EntriesLost { count, entries, place } => format!(
+            "The log is damaged, and no servidor has a good copy of {}: keep all disks, and set none aside. \
+             {}, {RESTORE}. Without an archive, {RESCUE} ({LOG_RUNBOOK}).",
+            entry_names(*count, entries),
+            with_archive(place.as_deref())
+        ),
+        Problem::TextsLost { count, entries, place } => format!(
+            "The log is damaged, and no servidor has the text of {}, while the rest of the chat works. \
+             {}, run `papo restore DESTINATION --key FILE --data copy` and `papo local --data copy --ports 15555`, \
+             read the message there, and delete `copy`. Without an archive, look in a backup. Then let its author edit the message, \
+             or give the text up with `papo files forget {}` ({LOG_RUNBOOK}).",
+            entry_names(*count, entries),
+            with_archive(place.as_deref()),
+            entries.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ")
+        ),
+        Problem::EntriesUnmended { servidor, count, entries } => format!(
+            "{servidor} cannot repair {} of its damaged log so far: set no disk aside, see that all servidores run and have room, \
+             then run `papo files check` ({LOG_RUNBOOK}).",
+            entry_names(*count, entries)
+        ),
+        Problem::WaitsForEntry { servidor, entries: [entry] } => format!(
+            "{servidor} has a damaged log, and neither votes nor serves until it has a copy of entry {entry}: set no disk aside, \
+             and see that all servidores run and have room. It then goes on by itself ({LOG_RUNBOOK})."
+        ),
+        Problem::VoteLost { servidor } => format!(
+            "{servidor} has lost its vote with its damaged log, and only a majority of the others can give it back: set no disk aside, \
+             and get them running. If too few have a vote, restore the archive with `papo restore`, or without one rescue the chat \
+             with `papo export --from-disk` (docs/troubleshooting.md#most-disks-are-lost)."
+        ),
         Problem::ClockAhead { ahead_ms } => format!(
             "New messages are dated {} in the future: if the machine's clock is right, wait about {}, or import a backup into an \
              empty chat, or use `papo restore --until` (docs/troubleshooting.md#the-clock-is-wrong).",

@@ -4,9 +4,12 @@ use papo_protocol::MAX_PLACES;
 use papo_protocol::clock::WallTime;
 use papo_protocol::query::Election;
 use papo_protocol::wire::reply::{
-    ArchiverReport, HeardGateway, PeerStatus, Reachability, Role, Status, StatusDetails,
+    ArchiverReport, DamagedEntries, HeardGateway, PeerStatus, Reachability, Role, Status, StatusDetails,
 };
-use papo_status::{Flaw, Note, OLDEST_PEER_VERSION, Problem, judge, merge_elections, notes, places, worst};
+use papo_status::{
+    Flaw, Note, OLDEST_PEER_VERSION, Problem, judge, merge_elections, notes, places, report, sentence,
+    withhold, worst,
+};
 
 const MINUTE: u64 = 60_000;
 
@@ -353,4 +356,141 @@ fn only_the_coordinator_tells_whether_livekit_fails() {
     assert_eq!(chat.problems(), []);
     chat.details[0].calls_problem = Some(reason.clone());
     assert_eq!(chat.problems(), [Problem::Calls { reason }]);
+}
+
+fn entries(first: &[u64]) -> DamagedEntries {
+    DamagedEntries { count: first.len() as u64, first: first.to_vec() }
+}
+
+/// Both servidores wait for entry 10, and know no coordinator and no broker.
+fn waiting_chat(places: &[&str]) -> Chat {
+    let mut chat = Chat::remembering(places);
+    chat.statuses[0].role = Role::Follower;
+    for details in &mut chat.details {
+        details.serving = false;
+        details.reach = Some(Reachability::default());
+        details.log.waits_for = Some(10);
+        details.log.unmended = entries(&[10]);
+    }
+    chat
+}
+
+#[test]
+fn a_servidor_that_waits_for_an_entry_has_no_other_problem() {
+    let waits = |name: &str| Problem::WaitsForEntry { servidor: name.into(), entries: [10] };
+    let mut chat = waiting_chat(&[]);
+    chat.statuses[1].digest.push('7');
+    chat.statuses[1].rehearsal = true;
+    chat.details[1].files.lost = 1;
+    assert_eq!(chat.problems(), [waits("a"), waits("b")]);
+    chat.statuses[0].role = Role::Coordinator;
+    chat.details[0] = StatusDetails { serving: true, ..StatusDetails::default() };
+    assert_eq!(chat.problems(), [waits("b")]);
+}
+
+#[test]
+fn a_lost_entry_is_named_once_with_the_archive_that_has_it() {
+    let lost = |place: Option<&str>| Problem::EntriesLost {
+        count: 1,
+        entries: vec![10],
+        place: place.map(Into::into),
+    };
+    for place in [None, Some("/archive")] {
+        let mut chat = waiting_chat(place.as_slice());
+        chat.details[1].log.lost = entries(&[10]);
+        assert_eq!(chat.problems(), [lost(place)]);
+        chat.hear("/archive", MINUTE, 0).archive.index = 9;
+        assert_eq!(chat.problems(), [lost(None)]);
+    }
+    let said = sentence(&lost(Some("/archive")));
+    for part in ["entry 10", "With the archive /archive", "papo restore", "Without an archive", "--from-disk"]
+    {
+        assert!(said.contains(part), "{said}");
+    }
+}
+
+#[test]
+fn an_end_that_no_log_reaches_is_lost_once_everybody_has_answered() {
+    let after = |change: fn(&mut Chat)| {
+        let mut chat = waiting_chat(&[]);
+        for (at, last) in [(0, 9), (1, 11)] {
+            chat.statuses[at].last = last;
+            chat.details[at].log.waits_for = Some(last + 1);
+            chat.details[at].log.had = Some(13);
+            chat.details[at].log.unmended = entries(&[]);
+        }
+        change(&mut chat);
+        chat.problems()
+    };
+    assert_eq!(after(|_| {}), [Problem::EntriesLost { count: 2, entries: vec![12, 13], place: None }]);
+    let reasons_for_hope: [fn(&mut Chat); 3] = [
+        |chat| chat.statuses[1].last = 13,
+        |chat| chat.statuses[1].desired.push("c".into()),
+        |chat| chat.details[0].log.mending = entries(&[10]),
+    ];
+    for change in reasons_for_hope {
+        assert!(after(change).iter().all(|problem| matches!(problem, Problem::WaitsForEntry { .. })));
+    }
+}
+
+#[test]
+fn a_lost_vote_is_a_problem_of_its_own_only_without_a_coordinator() {
+    let mut chat = Chat::remembering(&[]);
+    chat.statuses[1].role = Role::Learner;
+    chat.details[1].log.has_lost_vote = true;
+    assert_eq!(chat.problems(), [Problem::NotReady { servidor: "b".into() }]);
+    chat.statuses[0].role = Role::Candidate;
+    assert_eq!(chat.problems(), [Problem::VoteLost { servidor: "b".into() }]);
+}
+
+#[test]
+fn lost_texts_are_joined_and_hide_no_failed_repair() {
+    let mut chat = Chat::listening();
+    chat.details[0].log.lost_texts = entries(&[3, 5]);
+    chat.details[1].log.lost_texts = entries(&[2, 3]);
+    chat.details[1].log.unmended = DamagedEntries { count: 30, first: vec![7, 8] };
+    let problems = chat.problems();
+    let expected = [
+        Problem::EntriesUnmended { servidor: "b".into(), count: 30, entries: vec![7, 8] },
+        Problem::TextsLost { count: 3, entries: vec![2, 3, 5], place: Some("/archive".into()) },
+    ];
+    assert_eq!(problems, expected);
+    assert!(sentence(&problems[0]).contains("entries 7, 8 and 28 more"));
+    assert!(sentence(&problems[1]).contains("`papo files forget 2 3 5`"));
+}
+
+#[test]
+fn a_former_administrator_learns_why_the_chat_stands_but_no_archive_and_no_lost_text() {
+    for places in [&[][..], &["/archive"]] {
+        let mut chat = waiting_chat(places);
+        chat.details[0].log.lost = entries(&[10]);
+        chat.details[0].log.lost_texts = entries(&[3]);
+        let mut shown = report(&chat.answers().each_ref(), WallTime::UNIX_EPOCH);
+        assert_eq!(shown.needs_operator.len(), 2);
+        withhold(&mut shown);
+        assert_eq!(
+            Vec::from_iter(shown.needs_operator.iter().map(|problem| &problem.kind)),
+            ["entries_lost"]
+        );
+        assert!(!format!("{shown:?}").contains("/archive"), "{shown:?}");
+    }
+}
+
+#[test]
+fn repairs_are_notes_and_the_third_occasion_advises_a_new_disk() {
+    let b = || "b".to_owned();
+    let mut chat = Chat::listening();
+    chat.details[1].log.mended = 4;
+    assert_eq!(chat.notes(), []);
+    chat.details[1].log.occasions = 2;
+    assert_eq!(chat.notes(), [Note::LogDamaged { servidor: b(), count: 4, occasions: 2 }]);
+    chat.details[1].log.occasions = 3;
+    chat.details[1].log.mending = entries(&[7]);
+    let expected = [
+        Note::DiskFailing { servidor: b(), occasions: 3 },
+        Note::LogMending { servidor: b(), count: 1 },
+        Note::LogDamaged { servidor: b(), count: 4, occasions: 3 },
+    ];
+    assert_eq!(chat.notes(), expected);
+    assert_eq!(chat.problems(), []);
 }

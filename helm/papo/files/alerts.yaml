@@ -209,6 +209,28 @@ groups:
           summary: Files are lost, or cannot be repaired or erased
           description: "`papo files lost` says which files and servidores are affected. Messages and other files go on."
           runbook_url: "%RUNBOOKS%/troubleshooting.md#papofilesdamaged"
+      # To practise, overwrite a letter of one message in /data/log.db at all servidores at once, and run `papo files check`.
+      - alert: PapoLogDamaged
+        expr: |-
+          max(
+            papo_servidor_lost_entries{namespace="%NAMESPACE%",pod=~"%FULLNAME%-servidor-.+"}
+              + papo_servidor_lost_texts{namespace="%NAMESPACE%",pod=~"%FULLNAME%-servidor-.+"}
+              + papo_servidor_unmended_entries{namespace="%NAMESPACE%",pod=~"%FULLNAME%-servidor-.+"}
+          ) > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: Entries or texts of the log are lost, or cannot be repaired
+          description: "`papo status` names them, and the way out. Empty no disk, because it may have the last copies of other entries."
+          runbook_url: "%RUNBOOKS%/troubleshooting.md#papologdamaged"
+      # The same limit as that of the note `disk_failing` of `papo status`.
+      - alert: PapoDiskFailing
+        expr: max by (pod) (papo_servidor_log_damage_occasions{namespace="%NAMESPACE%",pod=~"%FULLNAME%-servidor-.+"}) >= 3
+        labels: {severity: warning}
+        annotations:
+          summary: "The disk of {{ $labels.pod }} keeps failing"
+          description: "Its log was found damaged {{ $value }} times in the last 30 days. Replace the disk."
+          runbook_url: "%RUNBOOKS%/troubleshooting.md#papodiskfailing"
       # To practise, run the drill `disk-full`, or slow a disk with Chaos Mesh.
       - alert: PapoDiskStuck
         expr: sum by (pod) (increase(papo_servidor_resignations_total{namespace="%NAMESPACE%",pod=~"%FULLNAME%-servidor-.+",reason="disk"}[15m])) > 0

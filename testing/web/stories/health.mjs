@@ -60,7 +60,7 @@ function troubled(report) {
   const place = 's3://a-bucket-with-a-rather-long-name/of/the/chat';
   const facts = {
     servidor: 'far-7', other: 'far-4', reason: 'connection refused', gateway: 'web-1:8080', count: 1, files: ['00000000000000ab'],
-    silent_ms: 90_000, ahead_ms: 10_800_000, step_ms: 432_000_000, until: '2030-01-02T12:00:00.000000Z',
+    silent_ms: 90_000, ahead_ms: 10_800_000, step_ms: 432_000_000, until: '2030-01-02T12:00:00.000000Z', entries: [5071], occasions: 3,
   };
   return {
     ...report,

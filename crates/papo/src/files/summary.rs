@@ -1,14 +1,16 @@
 //! What `papo files` prints.
 
 use std::collections::BTreeMap;
+use std::slice;
 
 use papo_protocol::LostFile;
-use papo_protocol::wire::files::CheckProgress;
-use papo_protocol::wire::reply::FileHealth;
+use papo_protocol::wire::files::{CheckProgress, LogCheckProgress};
+use papo_protocol::wire::reply::{FileHealth, LogHealth};
 use papo_service::columns;
 use serde::Serialize;
 
 use super::Servidor;
+use super::log::{self, Losses};
 
 const ABOUT_LOST: &str = "A backup or the archive may have them (docs/troubleshooting.md#papofilesdamaged). If not, \
     `papo files delete ID` or `papo files delete --all` ends the alarm.";
@@ -19,8 +21,11 @@ pub(super) struct Summary {
     files: u64,
     servidores: Vec<Row>,
     pub(super) lost: Vec<LostFile>,
+    #[serde(flatten)]
+    losses: Losses,
     /// What makes the command fail.
     pub(super) problems: Vec<String>,
+    notes: Vec<String>,
     #[serde(skip)]
     is_check: bool,
 }
@@ -32,27 +37,34 @@ struct Row {
     check: Option<CheckProgress>,
     #[serde(flatten)]
     health: Option<FileHealth>,
+    log_check: Option<LogCheckProgress>,
+    log: Option<LogHealth>,
 }
 
 impl Summary {
     pub(super) fn new(servidores: &[Servidor], is_check: bool) -> Self {
         let lost: BTreeMap<_, _> = servidores.iter().flat_map(|servidor| &servidor.lost).collect();
-        let mut problems = Vec::new();
+        let losses = Losses::of(servidores);
+        let mut problems = losses.problems();
         if !lost.is_empty() {
             problems.push(format!("The chat has lost {}.", count(lost.len() as u64, "file")));
         }
         problems.extend(servidores.iter().flat_map(|servidor| problems_of(servidor, is_check)));
-        let row = |Servidor { name, link, report, .. }: &Servidor| Row {
+        let row = |servidor @ Servidor { name, link, report, .. }: &Servidor| Row {
             name: name.clone(),
             answered: link.is_ok(),
-            check: report.check.filter(|_| is_check),
-            health: link.is_ok().then(|| report.health.clone()),
+            check: report.check.filter(|_| is_check && !servidor.is_waiting()),
+            health: (link.is_ok() && !servidor.is_waiting()).then(|| report.health.clone()),
+            log_check: report.log_check.filter(|_| is_check),
+            log: servidor.log().cloned(),
         };
         Self {
             files: servidores.iter().map(|servidor| servidor.report.files).max().unwrap_or(0),
             servidores: servidores.iter().map(row).collect(),
             lost: lost.into_values().cloned().collect(),
+            losses,
             problems,
+            notes: servidores.iter().filter_map(log::note_of).collect(),
             is_check,
         }
     }
@@ -63,6 +75,10 @@ impl Summary {
             let heading =
                 ["SERVIDOR", "CHUNKS CHECKED", "FILES REPAIRED", "STILL BAD", "LOST"].map(str::to_owned);
             parts.push(columns([heading].into_iter().chain(self.servidores.iter().map(Row::cells))));
+            let heading =
+                ["SERVIDOR", "ENTRIES CHECKED", "ENTRIES REPAIRED", "STILL BAD", "LOST", "LOST TEXTS"]
+                    .map(str::to_owned);
+            parts.push(columns([heading].into_iter().chain(self.servidores.iter().map(Row::log_cells))));
         }
         if !self.lost.is_empty() {
             let heading = ["LOST FILE", "BYTES", "UPLOADED BY", "WHERE", "NAME"].map(str::to_owned);
@@ -75,6 +91,7 @@ impl Summary {
             [] => parts.push(format!(
                 "The chat has {files}, and none is known to be lost. `papo files check` reads them all."
             )),
+            [only] if self.losses.problems().contains(only) => parts.push(only.clone()),
             // The command ends with the first one as its error.
             [_] if parts.is_empty() => {
                 parts.push(format!("The chat has {files}, and none is known to be lost."));
@@ -82,13 +99,17 @@ impl Summary {
             [_] => {}
             all => parts.push(all.join("\n")),
         }
+        let has_checked_logs = self.is_check && self.servidores.iter().all(|row| row.log.is_some());
+        if has_checked_logs && self.problems.is_empty() {
+            parts.push("Every copy of the log is good.".to_owned());
+        }
+        parts.extend_from_slice(&self.notes);
         parts.join("\n")
     }
 }
 
 impl Row {
     fn cells(&self) -> [String; 5] {
-        let cell = |number: Option<u64>| number.map_or_else(|| "-".to_owned(), |number| number.to_string());
         [
             self.name.clone(),
             cell(self.check.map(|check| check.done.saturating_sub(check.unchecked))),
@@ -97,6 +118,22 @@ impl Row {
             cell(self.health.as_ref().map(|health| health.lost)),
         ]
     }
+
+    fn log_cells(&self) -> [String; 6] {
+        let log = self.log.as_ref();
+        [
+            self.name.clone(),
+            cell(self.log_check.map(|check| check.done)),
+            cell(self.log_check.map(|check| check.mended)),
+            cell(log.map(|log| log.mending.count + log.unmended.count)),
+            cell(log.map(|log| log.lost.count)),
+            cell(log.map(|log| log.lost_texts.count)),
+        ]
+    }
+}
+
+fn cell(number: Option<u64>) -> String {
+    number.map_or_else(|| "-".to_owned(), |number| number.to_string())
 }
 
 fn cells(file: &LostFile) -> [String; 5] {
@@ -109,11 +146,29 @@ fn cells(file: &LostFile) -> [String; 5] {
     [file.id.to_string(), file.size.to_string(), file.owner.clone(), place, name]
 }
 
-fn problems_of(Servidor { name, link, report, .. }: &Servidor, is_check: bool) -> Vec<String> {
+/// All that one servidor lacks after a check, also what the others lack too.
+pub(super) fn gaps_of(servidor: &Servidor) -> Vec<String> {
+    let mut gaps = problems_of(servidor, true);
+    if servidor.link.is_ok() {
+        gaps.extend(log::release_note(servidor));
+        gaps.extend(Losses::of(slice::from_ref(servidor)).problems());
+        let lacking = servidor.report.health.mending + servidor.report.health.lost;
+        gaps.extend(
+            (lacking > 0)
+                .then(|| format!("{} has no good copy of {}.", servidor.name, count(lacking, "file"))),
+        );
+    }
+    gaps
+}
+
+fn problems_of(servidor @ Servidor { name, link, report, .. }: &Servidor, is_check: bool) -> Vec<String> {
     if let Err(why) = link {
         return vec![format!("{name} {why}, so its copies are unknown.")];
     }
-    let mut problems = Vec::new();
+    let mut problems = log::problems_of(servidor, is_check);
+    if servidor.is_waiting() {
+        return problems;
+    }
     if is_check && !report.check.is_some_and(|check| check.is_finished) {
         problems.push(format!("{name} has not finished its check: it has restarted, or its disk hangs."));
     }

@@ -68,7 +68,7 @@ fn welcome(system: &System<'_>, status: &Status, took: Duration, first_run: &Fir
     let proxies = count(system.proxies, "proxy", "proxies");
     let requests = system.ports.broker_clients(1);
     let messages = system.ports.proxy_subscribers(1);
-    let command = |words: &str| format!("{} {words}{}", this_program(), moved(system));
+    let command = |words| command(system, words);
     let mut lines = vec![
         ("browser", page(system.web, system.certificate.is_some())),
         ("clients", format!("requests to tcp://{requests}, messages from tcp://{messages}")),
@@ -129,6 +129,11 @@ pub(super) fn folder_gone(system: &System<'_>, keys: &Path) -> String {
         system.ports.lowest(),
         keys.display()
     )
+}
+
+/// A command of `papo` as it is typed for this system.
+pub(super) fn command(system: &System<'_>, words: &str) -> String {
+    format!("{} {words}{}", this_program(), moved(system))
 }
 
 /// How this program was called, since it need not be on the path.

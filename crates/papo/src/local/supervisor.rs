@@ -4,7 +4,7 @@
 
 use std::io;
 use std::process::ExitStatus;
-use std::sync::mpsc::{Receiver, TryRecvError};
+use std::sync::mpsc::Receiver;
 use std::time::{Duration, Instant};
 
 use papo_service::{Exit, Failure, Shutdown};
@@ -15,7 +15,7 @@ use super::calls::LIVEKIT;
 use super::child::{Child, describe};
 use super::client::Client;
 use super::home::{Home, RunningProcess, last_failure};
-use super::probe::ProbeAnswer;
+use super::probe::{ProbeAnswer, ProbeEvent};
 use super::screen::Screen;
 use super::system::{Program, StopOrder};
 
@@ -90,29 +90,47 @@ impl<'a> Supervisor<'a> {
     }
 
     /// Waits until the system answers. Returns `None` if it is stopped before.
+    ///
+    /// After `patience`, it fails unless a servidor keeps running. That one may be repairing its log, which a restart would only
+    /// begin anew, and `status_command` needs it to say what is wrong.
     pub(super) fn until_answering(
         &mut self,
         shutdown: &Shutdown,
-        probe: &Receiver<ProbeAnswer>,
+        probe: &Receiver<ProbeEvent>,
         patience: Duration,
         screen: &Screen,
+        status_command: &str,
     ) -> Result<Option<ProbeAnswer>, Failure> {
+        let mut deadline = Some(Instant::now() + patience);
         while !shutdown.wait_at_most(TICK) {
             match probe.try_recv() {
-                Ok(answered) => return Ok(Some(answered)),
-                Err(TryRecvError::Empty) => self.tend(screen)?,
-                Err(TryRecvError::Disconnected) => {
-                    let logs = self.home.path().join("logs");
-                    let text = format!(
-                        "the system did not answer within {patience:?}; see {}. If disks are damaged or lost, \
-                         see docs/troubleshooting.md#replace-a-disk",
-                        logs.display()
-                    );
-                    return Err(Failure::failed(text));
+                Ok(ProbeEvent::Answered(answered)) => return Ok(Some(*answered)),
+                Ok(ProbeEvent::Damage(problems)) => {
+                    problems.iter().for_each(|problem| screen.tell(None, problem))
                 }
+                Err(_) => self.tend(screen)?,
             }
+            if deadline.take_if(|deadline| Instant::now() >= *deadline).is_none() {
+                continue;
+            }
+            let late = format!("the system did not answer within {patience:?}");
+            if !self.has_servidor_run_for(patience / 2) {
+                return Err(Failure::failed(format!(
+                    "{late}, and no servidor keeps running; see {}. If their disks are damaged, keep them all, and see \
+                     docs/troubleshooting.md#most-disks-are-lost",
+                    self.home.path().join("logs").display()
+                )));
+            }
+            screen.tell(None, &format!("{late}, and keeps trying. This command says why: {status_command}"));
         }
         Ok(None)
+    }
+
+    fn has_servidor_run_for(&self, time: Duration) -> bool {
+        let mut servidores =
+            self.services.iter().filter(|service| service.program.name.starts_with("servidor-"));
+        servidores
+            .any(|service| matches!(service.state, State::Running { since, .. } if since.elapsed() >= time))
     }
 
     /// Starts the client in the terminal.

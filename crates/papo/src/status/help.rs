@@ -20,6 +20,10 @@ Kinds of problems, which fail --check:
   wrong_key        This command's key is refused, so it can judge nothing else
   folder_gone      A servidor's folder was moved or deleted. Stop nothing before you export
   set_aside        A servidor's data was set aside, and there is no coordinator to copy from
+  entries_lost     No servidor has some entries of the log. `entries` has the first 20
+  entries_unmended A servidor cannot repair some entries of its log so far
+  waits_for_entry  A servidor neither votes nor serves until another gives it a damaged entry
+  vote_lost        Damage has cost a servidor its vote, and there is no coordinator to give it back
   no_answer        No servidor answers
   no_coordinator   No servidor coordinates, so nothing can be written
   no_broker        No servidor has heard a broker for two seconds
@@ -34,6 +38,7 @@ Kinds of problems, which fail --check:
   diverged         Two servidores belong to different chats, or differ at the same entry
   disk_full        A servidor's disk is full
   disk_fills_up    The chat has taken 85% of the room that it can get on a disk
+  texts_lost       No servidor has the texts of some entries. `entries` has the first 20
   files_lost       Some files have no good copy. `files` has the ids of the first 20
   files_unmended   A servidor cannot repair its copies of some files
   files_given_up   A servidor keeps losing its copies of some files
@@ -56,6 +61,9 @@ Flaws of a destination of the archive:
 Kinds of notes, which pass --check:
   clock_waits      After a pause or a jump of the clock, due work waits ten minutes, up to `until`
   erasing_waits    After a jump of over four days, erasing by age waits a day
+  disk_failing     A servidor's log was found damaged three times in 30 days. Replace its disk
+  log_mending      A servidor is repairing entries of its log
+  log_damaged      A servidor's log was found damaged in the last 30 days. It has repaired `count`
   gateway_silent   One gateway is silent while others serve. A new one, or ten minutes, ends this
   bugs             A servidor has survived a bug since it started
   unprotected      The chat has no archive. Check backup files with `papo backup --check-age`

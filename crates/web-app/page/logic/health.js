@@ -2,7 +2,7 @@
  * The answer to the service `cluster`, whose kinds of problems `papo status --help` explains.
  * @typedef {{kind: string, text?: string, servidor?: string, other?: string, place?: string, flaw?: string, reason?: string,
  *   silent_ms?: number, behind_ms?: number, gateway?: string, count?: number, files?: string[], ahead_ms?: number, step_ms?: number,
- *   until?: string}} Problem  A note has the same keys.
+ *   until?: string, entries?: number[], occasions?: number}} Problem  A note has the same keys.
  * @typedef {{name: string, answered: boolean, rank: number, role: string, applied: number, behind: number, catch_up_to?: number,
  *   catch_up_seconds?: number, clock_offset_ns: number, clock_bound_ns: number, disk_bytes: number, disk_free_bytes: number,
  *   uptime_ms: number, release: string}} Servidor  One that has not answered has only the first three keys.

@@ -202,6 +202,27 @@ tests:
       - {eval_time: 18m, alertname: PapoFilesDamaged, exp_alerts: [{exp_labels: {severity: warning}, exp_annotations: {summary: "Files are lost, or cannot be repaired or erased", description: "`papo files lost` says which files and servidores are affected. Messages and other files go on.", runbook_url: "%RUNBOOKS%/troubleshooting.md#papofilesdamaged"}}]}
       - {eval_time: 25m, alertname: PapoFilesDamaged, exp_alerts: []}
   - interval: 1m
+    name: a repair waits for a restart, and later a text is lost, an entry is lost, and one stays unrepaired
+    input_series:
+      - {series: 'papo_servidor_unmended_entries{namespace="%NAMESPACE%",pod="%FULLNAME%-servidor-0"}', values: '1x3 0x45 1x9'}
+      - {series: 'papo_servidor_lost_texts{namespace="%NAMESPACE%",pod="%FULLNAME%-servidor-0"}', values: '0x9 1x9 0x40'}
+      - {series: 'papo_servidor_lost_entries{namespace="%NAMESPACE%",pod="%FULLNAME%-servidor-0"}', values: '0x29 1x9 0x20'}
+    alert_rule_test:
+      - {eval_time: 3m, alertname: PapoLogDamaged, exp_alerts: []}
+      - {eval_time: 18m, alertname: PapoLogDamaged, exp_alerts: &log-damaged [{exp_labels: {severity: critical}, exp_annotations: {summary: "Entries or texts of the log are lost, or cannot be repaired", description: "`papo status` names them, and the way out. Empty no disk, because it may have the last copies of other entries.", runbook_url: "%RUNBOOKS%/troubleshooting.md#papologdamaged"}}]}
+      - {eval_time: 25m, alertname: PapoLogDamaged, exp_alerts: []}
+      - {eval_time: 38m, alertname: PapoLogDamaged, exp_alerts: *log-damaged}
+      - {eval_time: 58m, alertname: PapoLogDamaged, exp_alerts: *log-damaged}
+  - interval: 1m
+    name: two disks are damaged twice, and one of them a third time until it is replaced
+    input_series:
+      - {series: 'papo_servidor_log_damage_occasions{namespace="%NAMESPACE%",pod="%FULLNAME%-servidor-0"}', values: '2x30'}
+      - {series: 'papo_servidor_log_damage_occasions{namespace="%NAMESPACE%",pod="%FULLNAME%-servidor-1"}', values: '2x9 3x9 0x10'}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: PapoDiskFailing, exp_alerts: []}
+      - {eval_time: 15m, alertname: PapoDiskFailing, exp_alerts: [{exp_labels: {severity: warning, pod: "%FULLNAME%-servidor-1"}, exp_annotations: {summary: "The disk of %FULLNAME%-servidor-1 keeps failing", description: "Its log was found damaged 3 times in the last 30 days. Replace the disk.", runbook_url: "%RUNBOOKS%/troubleshooting.md#papodiskfailing"}}]}
+      - {eval_time: 25m, alertname: PapoDiskFailing, exp_alerts: []}
+  - interval: 1m
     name: a short outage, a long one, and then the archiver is gone while that of another chat runs
     input_series:
       - {series: 'papo_archive_behind_seconds{namespace="%NAMESPACE%",pod="%FULLNAME%-archive-a-b"}', values: '1x4 50 1x3 60+60x4 1x4 stale'}

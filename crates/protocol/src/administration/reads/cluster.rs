@@ -144,7 +144,7 @@ pub struct HealthProblem {
     /// The gateway that it concerns, as its host and port.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub gateway: Option<String>,
-    /// How many files or bugs it concerns.
+    /// How many files, entries or bugs it concerns.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub count: Option<u64>,
     /// The ids of the first lost files.
@@ -159,6 +159,12 @@ pub struct HealthProblem {
     /// When that wait ends.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub until: Option<String>,
+    /// The first entries of the log that it concerns.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub entries: Vec<Index>,
+    /// How often the servidor's log was found damaged in the last 30 days.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub occasions: Option<u64>,
 }
 
 impl QueryHandler for ClusterHealth {

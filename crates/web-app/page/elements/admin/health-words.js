@@ -17,6 +17,7 @@ export function problemSentence(problem) {
   const name = (isAboutPlace && problem.flaw) || problem.kind;
   // A later release may know more problems than this page.
   if (!Object.hasOwn(sentences, name)) return problem.text || texts.unknownProblem(name);
+  const { entries = [] } = problem;
   return sentences[name]({
     servidor: problem.servidor ?? '',
     other: problem.other ?? '',
@@ -27,6 +28,8 @@ export function problemSentence(problem) {
     gateway: problem.gateway ?? '',
     count: problem.count ?? 0,
     files: (problem.files ?? []).join(', '),
+    indices: `${entries.join(', ')}${entries.length < (problem.count ?? 0) ? ', …' : ''}`,
+    occasions: problem.occasions ?? 0,
     ahead: durationText(problem.ahead_ms ?? 0),
     step: durationText(problem.step_ms ?? 0),
     until: problem.until ? DAY_AND_TIME.format(new Date(problem.until)) : '',

@@ -14,7 +14,7 @@ const SHOWN_ELECTIONS = 5;
 /** The kinds of problem with which a chat that has a coordinator still takes messages. */
 const BEARABLE = [
   'missing', 'not_ready', 'cut_off', 'disk_fills_up', 'archive', 'rehearsal', 'no_key', 'mail', 'calls',
-  'files_lost', 'files_unmended', 'files_given_up', 'files_unerased', 'clock_ahead',
+  'files_lost', 'files_unmended', 'files_given_up', 'files_unerased', 'clock_ahead', 'texts_lost', 'entries_unmended', 'waits_for_entry',
 ];
 
 class HealthView extends View {

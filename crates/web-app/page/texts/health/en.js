@@ -2,6 +2,9 @@
 const entries = (n) => (n === 1 ? '1 entry' : `${n.toLocaleString('en')} entries`);
 /** @param {number} n */
 const fileCount = (n) => (n === 1 ? '1 file' : `${n.toLocaleString('en')} files`);
+/** @param {number} n */
+const lately = (n) => `${n === 1 ? 'once' : `${n} times`} in the last 30 days`;
+const WAY_OUT = 'With an archive, restore it with `papo restore`. Without one, rescue the chat with `papo export --from-disk`';
 const RESTART = 'read its log, and restart it. On one machine, restart Papo';
 const ACCEPT = 'if the date is right, nothing needs doing, and `papo clock accept` ends the wait. Otherwise correct the clock before then';
 const START_ARCHIVER = 'start `papo archive` for it, or give it up with `papo archives retire`';
@@ -11,7 +14,7 @@ export default {
   asking: 'Asking the servers…',
   well: 'All is well',
   worksBut: (caveats) => `The chat works, but ${caveats.join(', and ')}`,
-  caveats: { unprotected: 'no archive protects it', erasing_waits: 'its date has moved by days' },
+  caveats: { unprotected: 'no archive protects it', erasing_waits: 'its date has moved by days', disk_failing: 'a disk keeps failing' },
   problemCount: (n) => (n === 1 ? '1 problem needs attention' : `${n} problems need attention`),
   keepsWorking: (problems) => `The chat keeps working, but ${problems}`,
   cannotWrite: 'Nothing can be written right now',
@@ -46,12 +49,20 @@ export default {
     files_unmended: ({ servidor, count }) => `${servidor} cannot repair ${fileCount(count)}: see that all servers run and have room, then run \`papo files check\`.`,
     files_given_up: ({ servidor, count }) => `${servidor} keeps losing ${fileCount(count)}: exclude its folder from the virus scanner, then run \`papo files check\`.`,
     files_unerased: ({ servidor }) => `${servidor} cannot erase deleted files: check the permissions of the paths in its log.`,
+    entries_lost: ({ count, indices }) => `No server has a good copy of ${entries(count)} of the log (${indices}): keep all disks, and set none aside. ${WAY_OUT}. \`papo status\` has the exact steps.`,
+    texts_lost: ({ count, indices }) => `No server has the text of ${entries(count)} of the log (${indices}): look in the archive or a backup, as \`papo status\` describes. Editing or deleting the message ends this alarm, and so does \`papo files forget\`.`,
+    entries_unmended: ({ servidor, count, indices }) => `${servidor} cannot repair ${entries(count)} of its damaged log so far (${indices}): set no disk aside, see that all servers run and have room, then run \`papo files check\`.`,
+    waits_for_entry: ({ servidor, indices }) => `${servidor} has a damaged log, and neither votes nor serves until it has a copy of entry ${indices}: set no disk aside, and see that all servers run and have room.`,
+    vote_lost: ({ servidor }) => `${servidor} has lost its vote with its damaged log, and only a majority of the others can give it back: set no disk aside, and get them running. If too few have a vote, the chat stays stopped. ${WAY_OUT}.`,
     clock_ahead: ({ ahead }) => `New messages are dated ${ahead} in the future: if the machine’s clock is right, wait about 1.1 times as long, or import a backup into an empty chat, or use \`papo restore --until\`.`,
   },
   notesLabel: 'Notes',
   notes: {
     erasing_waits: ({ step, until }) => `The clock has moved ${step} ahead, so erasing by age waits until ${until}: ${ACCEPT}.`,
     clock_waits: ({ step, until }) => `After a pause or a step of the clock of ${step}, what became due, such as scheduled messages and erasing, waits until ${until}: ${ACCEPT}.`,
+    disk_failing: ({ servidor, occasions }) => `The disk of ${servidor} keeps failing, and has damaged its log ${lately(occasions)}: replace it once \`papo files check\` passes.`,
+    log_mending: ({ servidor, count }) => `${servidor} is repairing ${entries(count)} of its damaged log: keep the other servers running, because they have the copies.`,
+    log_damaged: ({ servidor, count, occasions }) => `${servidor} has found its log damaged ${lately(occasions)}, and has repaired ${entries(count)} so far: look for errors of its disk.`,
     gateway_silent: ({ gateway, silence }) => `The gateway ${gateway} has been silent for ${silence}, while others serve: restart it, unless it was removed.`,
     bugs: ({ servidor }) => `${servidor} has met a bug, and gone on: report the lines with “panicked” in its log.`,
     unprotected: () => 'If the disks are lost, only a backup brings the chat back, and Papo cannot tell whether you keep one: set up `papo archive`.',

@@ -1,7 +1,7 @@
 /**
  * What a problem names. `silence`, `behind`, `ahead` and `step` are durations, and `reason` is what an archiver says.
  * @typedef {{servidor: string, other: string, place: string, reason: string, silence: string, behind: string, gateway: string,
- *   count: number, files: string, ahead: string, step: string, until: string}} Facts
+ *   count: number, files: string, ahead: string, step: string, until: string, indices: string, occasions: number}} Facts
  */
 /** One sentence with the next step. Commands are between backticks. @typedef {(facts: Facts) => string} Sentence */
 
@@ -9,6 +9,9 @@
 const entries = (n) => (n === 1 ? '1 registro' : `${n.toLocaleString('pt-BR')} registros`);
 /** @param {number} n */
 const fileCount = (n) => (n === 1 ? '1 arquivo' : `${n.toLocaleString('pt-BR')} arquivos`);
+/** @param {number} n */
+const lately = (n) => `${n === 1 ? 'uma vez' : `${n} vezes`} nos últimos 30 dias`;
+const WAY_OUT = 'Com um arquivamento, restaure-o com `papo restore`. Sem ele, resgate o chat com `papo export --from-disk`';
 const RESTART = 'leia o log dele e reinicie-o. Em uma só máquina, reinicie o Papo';
 const ACCEPT = 'se a data está certa, não é preciso fazer nada, e `papo clock accept` encerra a espera. Se não, acerte o relógio antes disso';
 const START_ARCHIVER = 'inicie `papo archive` para ele, ou desista dele com `papo archives retire`';
@@ -40,6 +43,11 @@ const problems = {
   files_unmended: ({ servidor, count }) => `${servidor} não consegue reparar ${fileCount(count)}: veja se todos os servidores estão no ar e têm espaço, e rode \`papo files check\`.`,
   files_given_up: ({ servidor, count }) => `${servidor} continua perdendo ${fileCount(count)}: ponha a pasta dele nas exceções do antivírus e rode \`papo files check\`.`,
   files_unerased: ({ servidor }) => `${servidor} não consegue remover arquivos apagados: verifique as permissões dos caminhos citados no log dele.`,
+  entries_lost: ({ count, indices }) => `Nenhum servidor tem uma cópia boa de ${entries(count)} do histórico (${indices}): guarde todos os discos e não ponha nenhum de lado. ${WAY_OUT}. \`papo status\` mostra os passos exatos.`,
+  texts_lost: ({ count, indices }) => `Nenhum servidor tem o texto de ${entries(count)} do histórico (${indices}): procure no arquivamento ou em um backup, como \`papo status\` descreve. Editar ou apagar a mensagem encerra este alerta, e \`papo files forget\` também.`,
+  entries_unmended: ({ servidor, count, indices }) => `${servidor} ainda não conseguiu reparar ${entries(count)} do seu histórico danificado (${indices}): não ponha nenhum disco de lado, veja se todos os servidores estão no ar e têm espaço, e rode \`papo files check\`.`,
+  waits_for_entry: ({ servidor, indices }) => `${servidor} está com o histórico danificado, e não vota nem atende até receber uma cópia do registro ${indices}: não ponha nenhum disco de lado, e veja se todos os servidores estão no ar e têm espaço.`,
+  vote_lost: ({ servidor }) => `${servidor} perdeu o voto com o dano ao seu histórico, e só a maioria dos outros pode devolvê-lo: não ponha nenhum disco de lado, e coloque-os no ar. Se poucos têm voto, o chat continua parado. ${WAY_OUT}.`,
   clock_ahead: ({ ahead }) => `As novas mensagens saem com data ${ahead} no futuro: se o relógio da máquina está certo, espere cerca de 1,1 vez esse tempo, importe um backup em um chat vazio ou use \`papo restore --until\`.`,
 };
 
@@ -47,6 +55,9 @@ const problems = {
 const notes = {
   erasing_waits: ({ step, until }) => `O relógio avançou ${step}, e nada é apagado por idade até ${until}: ${ACCEPT}.`,
   clock_waits: ({ step, until }) => `Após uma pausa ou um salto do relógio de ${step}, o que venceu, como mensagens agendadas e exclusões, espera até ${until}: ${ACCEPT}.`,
+  disk_failing: ({ servidor, occasions }) => `O disco de ${servidor} vem falhando, e danificou o histórico ${lately(occasions)}: troque-o assim que \`papo files check\` passar.`,
+  log_mending: ({ servidor, count }) => `${servidor} está reparando ${entries(count)} do seu histórico danificado: mantenha os outros servidores no ar, pois são eles que têm as cópias.`,
+  log_damaged: ({ servidor, count, occasions }) => `${servidor} encontrou danos no histórico ${lately(occasions)}, e já reparou ${entries(count)}: procure erros no disco dele.`,
   gateway_silent: ({ gateway, silence }) => `O gateway ${gateway} está calado há ${silence}, enquanto outros atendem: reinicie-o, a menos que tenha sido removido.`,
   bugs: ({ servidor }) => `${servidor} encontrou um bug e seguiu em frente: relate as linhas com “panicked” do log dele.`,
   unprotected: () => 'Se os discos se perderem, só um backup traz o chat de volta, e o Papo não sabe se você guarda um: configure `papo archive`.',
@@ -69,7 +80,7 @@ export default {
   /** @param {string[]} caveats */
   worksBut: (caveats) => `O chat funciona, mas ${caveats.join(' e ')}`,
   /** The notes that the headline names. */
-  caveats: { unprotected: 'nenhum arquivamento o protege', erasing_waits: 'a data dele avançou vários dias' },
+  caveats: { unprotected: 'nenhum arquivamento o protege', erasing_waits: 'a data dele avançou vários dias', disk_failing: 'um disco vem falhando' },
   /** @param {number} n */
   problemCount: (n) => (n === 1 ? '1 problema pede atenção' : `${n} problemas pedem atenção`),
   /** @param {string} problems */
