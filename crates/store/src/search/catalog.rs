@@ -5,7 +5,7 @@ use std::fs::{self, File};
 use std::io;
 use std::ops::RangeInclusive;
 use std::path::{Path, PathBuf};
-use std::sync::atomic::AtomicU64;
+use std::sync::atomic::{AtomicBool, AtomicU64};
 use std::sync::{Mutex, MutexGuard, Once, PoisonError};
 
 use papo_chat::search::terms::Posting;
@@ -29,11 +29,14 @@ pub(crate) struct Catalog {
     first_load: Once,
     /// How many entries are covered, for a thread that must not wait for the disk.
     pub(crate) indexed: AtomicU64,
+    /// Asks the indexer to build all segments again.
+    pub(crate) is_outdated: AtomicBool,
 }
 
 impl Catalog {
     pub(crate) fn new(folder: PathBuf) -> Self {
-        Self { folder, segments: Mutex::default(), first_load: Once::new(), indexed: AtomicU64::new(0) }
+        let (segments, indexed, is_outdated) = Default::default();
+        Self { folder, segments, first_load: Once::new(), indexed, is_outdated }
     }
 
     /// All segments, oldest first.
@@ -84,6 +87,13 @@ impl Catalog {
         remove(&self.folder.join(header.file_name()))
     }
 
+    /// Removes all segments, also those that were not loaded.
+    pub(super) fn clear(&self) -> io::Result<()> {
+        let mut segments = self.lock();
+        segments.clear();
+        remove(&self.folder)
+    }
+
     /// Writes a segment, which replaces all that it overlaps.
     pub(super) fn add(&self, mut header: Header, postings: &[Posting]) -> io::Result<()> {
         let unfinished = self.folder.join(UNFINISHED);
@@ -122,7 +132,7 @@ impl Catalog {
         for path in files {
             let header = File::open(&path).map_err(DiskError::from).and_then(|file| Header::read(&file));
             let header = match header {
-                Ok(header) if views.log_identity(header.as_of)? == Some(header.log) => Some(header),
+                Ok(header) if views.has_log(header.log, header.as_of)? => Some(header),
                 Err(error) if is_temporary(&error) => return Err(error),
                 _ => None,
             };

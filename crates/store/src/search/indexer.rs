@@ -5,25 +5,26 @@
 
 use std::collections::BTreeMap;
 use std::error::Error;
+use std::ops::RangeInclusive;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::sync::mpsc::{Receiver, RecvTimeoutError};
 use std::time::{Duration, Instant};
 
-use papo_chat::search::Document;
-use papo_chat::search::terms::{self, Posting};
 use papo_chat::views::{ALL, List, Order, last_rewrite};
 use papo_protocol::log::Index;
-use papo_service::Activity;
 
+use super::build::Build;
 use super::catalog::Catalog;
 use super::segment::Header;
+use super::unreadable::Unreadable;
 use crate::directory::LOG_RESERVE;
+use crate::error::ReadError;
 use crate::views::{SavedViews, ViewsReader, ViewsSource};
 
 /// So few entries at the end of the log are not worth a segment.
 const TAIL: Index = 512;
-/// How many entries a [`terms::Place`] can tell apart.
+/// How many entries a [`Place`](papo_chat::search::terms::Place) can tell apart.
 const MAX_ENTRIES: Index = 1 << 16;
 /// A long gap is filled from its end, this many entries at a time.
 const STRETCH: Index = 4 * MAX_ENTRIES;
@@ -35,8 +36,6 @@ const REBUILT_POSTINGS: usize = 480 * 1024;
 /// With room for one more message: 8 MiB.
 const CAPACITY: usize = 512 * 1024;
 
-/// How many entries one step reads.
-const STEP: usize = 256;
 /// With more new entries a second, the chat is busy.
 const BUSY: f64 = 1000.0;
 /// Then a pause is this many times as long as the step before it.
@@ -45,7 +44,7 @@ const MAX_PAUSE: Duration = Duration::from_millis(200);
 
 /// How often it looks for erased words, and for a change in the load.
 const REVIEW: Duration = Duration::from_secs(1);
-/// How many of those intervals it builds nothing after a failure.
+/// How many of those intervals it builds nothing after a failure, or leaves out entries that it could not read.
 const RETRY_REVIEWS: u32 = 10;
 
 type Failure = Box<dyn Error>;
@@ -62,6 +61,8 @@ pub(super) struct Indexer {
     is_busy: bool,
     /// When work failed, unless a segment was added since.
     failed_at: Option<Instant>,
+    unreadable: Unreadable,
+    started: Instant,
 }
 
 /// Whether a segment holds erased words.
@@ -75,17 +76,6 @@ struct Freshness {
     dirtied_by: Option<Index>,
 }
 
-/// A segment in memory.
-struct Build {
-    header: Header,
-    /// The last entry that it is to cover.
-    until: Index,
-    max_postings: usize,
-    postings: Vec<Posting>,
-    saved: Arc<SavedViews>,
-    began: Instant,
-}
-
 impl Indexer {
     pub(super) fn new(catalog: Arc<Catalog>, erase_within: Duration) -> Self {
         let freshness = BTreeMap::new();
@@ -97,6 +87,8 @@ impl Indexer {
             reviewed: None,
             is_busy: false,
             failed_at: None,
+            unreadable: Unreadable::default(),
+            started: Instant::now(),
         }
     }
 
@@ -104,9 +96,7 @@ impl Indexer {
     pub(super) fn run(mut self, source: &ViewsSource, stop: &Receiver<()>) {
         let mut reader = None;
         loop {
-            let turn =
-                source.open_once(&mut reader).map_err(Failure::from).and_then(|views| self.turn(views));
-            let pause = turn.unwrap_or_else(|error| {
+            let pause = self.turn(source, &mut reader).unwrap_or_else(|error| {
                 if self.failed_at.replace(Instant::now()).is_none() {
                     tracing::warn!(%error, "cannot update the search index: searches get slower until it works again");
                 }
@@ -123,11 +113,37 @@ impl Indexer {
         REVIEW.min(self.erase_within / 8)
     }
 
-    /// Does one step, and returns the pause after it.
-    fn turn(&mut self, views: &ViewsReader) -> Result<Duration, Failure> {
-        if views.is_folder_gone() {
+    /// Does one step if it can, and returns the pause after it.
+    fn turn(&mut self, source: &ViewsSource, reader: &mut Option<ViewsReader>) -> Result<Duration, Failure> {
+        let views = source.open_once(reader);
+        if source.dir.is_gone() {
             return Ok(self.interval());
         }
+        if self.catalog.is_outdated.swap(false, Ordering::Relaxed) {
+            self.clear()?;
+        }
+        match views.map_err(Failure::from).and_then(|views| self.step(views)) {
+            Err(error) if error.downcast_ref() == Some(&ReadError::Rebuilding) => self.wait_for_views(),
+            stepped => stepped,
+        }
+    }
+
+    /// Only the views know which segments hold erased words. So if their rebuild takes too long, all segments go.
+    fn wait_for_views(&mut self) -> Result<Duration, Failure> {
+        let clean_at = self.freshness.values().map(|it| it.clean_at).min().unwrap_or(self.started);
+        if clean_at.elapsed() >= self.erase_within / 4 * 3 {
+            self.clear()?;
+        }
+        Ok(self.interval())
+    }
+
+    fn clear(&mut self) -> Result<(), Failure> {
+        self.build = None;
+        self.freshness.clear();
+        Ok(self.catalog.clear()?)
+    }
+
+    fn step(&mut self, views: &ViewsReader) -> Result<Duration, Failure> {
         if self.reviewed.is_none_or(|(at, _)| at.elapsed() >= self.interval()) {
             self.review(views)?;
         }
@@ -141,8 +157,9 @@ impl Indexer {
         }
         let Some(mut build) = self.build.take() else { return Ok(self.interval()) };
         let began = Instant::now();
-        build.step(views)?;
-        if build.header.last < build.until {
+        if let Some(entries) = build.step(views)? {
+            self.finish_before(build, entries)?;
+        } else if build.header.last < build.until {
             self.build = Some(build);
         } else {
             self.finish(build)?;
@@ -157,6 +174,7 @@ impl Indexer {
         if let Some((then, applied)) = self.reviewed.replace((now, saved.applied)) {
             self.is_busy = (saved.applied - applied) as f64 > BUSY * (now - then).as_secs_f64();
         }
+        self.unreadable.forget_older_than(self.interval() * RETRY_REVIEWS);
         self.catalog.load_once(views);
         let reconciled = self.catalog.reconcile(views);
         let mut freshness = BTreeMap::new();
@@ -208,30 +226,43 @@ impl Indexer {
         if views.free_bytes()? < LOG_RESERVE {
             return Err("the disk is nearly full".into());
         }
-        let log = views.log_identity(saved.applied)?.ok_or("the log lacks an entry that was applied")?;
-        let mut header = Header::new(first, saved.applied, log);
+        let mut header = Header::new(first, saved.applied, saved.log);
         header.is_full = dirty.is_some_and(|old| old.is_full) || until - first >= MAX_ENTRIES;
         let until = until.min(first + MAX_ENTRIES - 1);
         let max_postings = if dirty.is_some() { REBUILT_POSTINGS } else { POSTINGS };
         let postings = Vec::with_capacity(CAPACITY);
-        Ok(Some(Build { header, until, max_postings, postings, saved, began: Instant::now() }))
+        Ok(Some(Build { header, until, max_postings, postings, saved, began: Instant::now(), dirty }))
     }
 
     /// The first and the last entry of the newest stretch that is worth a segment.
     ///
     /// One file can have the words of a thousand messages, so a short tail is worth one if it has the `last_file`.
     fn next_gap(&self, applied: Index, last_file: Index) -> Option<(Index, Index)> {
-        let mut gaps = self.catalog.gaps(applied).into_iter().map(|gap| gap.into_inner());
+        let gaps = self.catalog.gaps(applied).into_iter().flat_map(|gap| self.unreadable.split(gap));
+        let mut gaps = gaps.map(RangeInclusive::into_inner);
         let (mut first, last) = gaps.rfind(|(first, last)| {
             *last < applied || last - first + 1 >= TAIL || (*first..=*last).contains(&last_file)
         })?;
         // Takes in the small segments before it, so that each is less than half as long as the one before.
         for before in self.catalog.segments().iter().rev().filter(|_| last == applied) {
-            if before.last + 1 == first && !before.is_full && before.length() <= 2 * (last - first + 1) {
+            let can_grow = !before.is_full && !self.unreadable.overlaps(&before.entries());
+            if before.last + 1 == first && can_grow && before.length() <= 2 * (last - first + 1) {
                 first = before.first;
             }
         }
         Some((first.max(last.saturating_sub(STRETCH) + 1), last))
+    }
+
+    /// Ends a build that has met entries which it cannot read.
+    fn finish_before(&mut self, build: Build, entries: RangeInclusive<Index>) -> Result<(), Failure> {
+        if let Some(dirty) = &build.dirty {
+            self.catalog.discard(dirty)?;
+        }
+        // A merge is not worth losing the words of such an entry.
+        let is_indexed =
+            self.catalog.segments().iter().any(|header| header.entries().contains(entries.start()));
+        self.unreadable.add(entries);
+        if is_indexed || build.header.length() == 0 { Ok(()) } else { self.finish(build) }
     }
 
     fn finish(&mut self, Build { header, mut postings, began, .. }: Build) -> Result<(), Failure> {
@@ -241,30 +272,6 @@ impl Indexer {
         let freshness = Freshness { clean_at: began, checked: header.as_of, dirtied_by: None };
         self.freshness.insert((header.first, header.as_of), freshness);
         self.failed_at = None;
-        Ok(())
-    }
-}
-
-impl Build {
-    /// Adds the next few entries.
-    fn step(&mut self, views: &ViewsReader) -> Result<(), Failure> {
-        let Self { header, until, max_postings, postings, saved, .. } = self;
-        let accepted = views.accepted(saved, header.last, STEP)?;
-        let reach = accepted.get(STEP - 1).map_or(*until, |last| (*last).min(*until));
-        views.tables_at_once(saved, |tables| {
-            for index in accepted.into_iter().take_while(|index| *index <= reach) {
-                Activity::Entry { index, target: "the search index" }.run(|| {
-                    let Some(message) = Document::load(tables, index) else { return };
-                    terms::add(postings, (index - header.first) as u16, &message);
-                    header.times = (header.times.0.min(message.time), header.times.1.max(message.time));
-                });
-                if postings.len() >= *max_postings {
-                    (header.is_full, *until) = (true, index);
-                    break;
-                }
-            }
-        })?;
-        header.last = reach.min(*until);
         Ok(())
     }
 }

@@ -10,14 +10,16 @@
 //!
 //! One thread builds segments ([`indexer`]), and one answers searches, so that neither holds up other reads.
 
+mod build;
 mod catalog;
 mod indexer;
 mod segment;
+mod unreadable;
 
 use std::io;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
-use std::sync::mpsc::{Receiver, Sender, channel};
+use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, channel};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
@@ -33,6 +35,9 @@ use crate::views::{ViewsReader, ViewsSource};
 
 /// How long a search may take. A broker asks another servidor after a second.
 const PATIENCE: Duration = Duration::from_millis(700);
+
+/// How soon an idle thread closes views that were replaced, which frees their space.
+const IDLE: Duration = Duration::from_secs(1);
 
 /// With more entries than this to read from the log, people notice that a search is slow.
 const NOTICEABLE: Index = 20_000;
@@ -82,15 +87,13 @@ impl Drop for SearchThreads {
 
 fn serve(source: &ViewsSource, catalog: &Catalog, jobs: &Receiver<SearchJob>) {
     let mut reader = None;
-    // The folder may be gone by the first search. If opening fails now, that search tries again.
-    let _ = source.open_once(&mut reader);
-    for job in jobs {
-        match source.open_once(&mut reader) {
-            Ok(reader) => {
-                catalog.load_once(reader);
-                job(Ok(reader));
-            }
-            Err(error) => job(Err(error)),
+    loop {
+        // The folder may be gone by the next search. If opening fails now, that search tries again.
+        let _ = source.open_once(&mut reader);
+        match jobs.recv_timeout(IDLE) {
+            Ok(job) => job(source.open_once(&mut reader).inspect(|reader| catalog.load_once(reader))),
+            Err(RecvTimeoutError::Timeout) => {}
+            Err(RecvTimeoutError::Disconnected) => return,
         }
     }
 }

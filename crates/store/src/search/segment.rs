@@ -18,9 +18,10 @@ use papo_protocol::log::Index;
 use serde::{Deserialize, Serialize};
 
 use crate::disk_error::DiskError;
+use crate::views::LogIdentity;
 
 /// The version of this format and of the [`terms`]. There are no migrations: segments of another version are deleted.
-const FORMAT: u32 = 2;
+const FORMAT: u32 = 3;
 
 const BLOCK_BYTES: usize = 4096;
 const DIRECTORY_ROW: usize = TERM_BYTES + 8;
@@ -35,8 +36,7 @@ pub(super) struct Header {
     pub(super) last: Index,
     /// It has the texts as they were after this entry.
     pub(super) as_of: Index,
-    /// The checksums of the log's first entry and of that one, which tell logs apart.
-    pub(super) log: [u32; 2],
+    pub(super) log: LogIdentity,
     /// The times of its oldest and its newest message.
     pub(super) times: (WallTime, WallTime),
     /// Whether it ended for lack of room, so that merging it is of no use.
@@ -54,7 +54,7 @@ struct Extent {
 
 impl Header {
     /// The header of a segment that has no entry yet.
-    pub(super) fn new(first: Index, as_of: Index, log: [u32; 2]) -> Self {
+    pub(super) fn new(first: Index, as_of: Index, log: LogIdentity) -> Self {
         let (version, times) = ((FORMAT, WORDS_VERSION), (WallTime::NEVER, WallTime::from_nanos(i64::MIN)));
         Self {
             version,
@@ -284,7 +284,8 @@ mod tests {
 
     fn written(postings: &[Posting]) -> Vec<u8> {
         let (mut file, mut bytes) = (tempfile::tempfile().unwrap(), Vec::new());
-        let mut header = Header { last: Index::MAX, ..Header::new(Index::MAX, Index::MAX, [u32::MAX; 2]) };
+        let mut header =
+            Header { last: Index::MAX, ..Header::new(Index::MAX, Index::MAX, LogIdentity::default()) };
         write(file.try_clone().unwrap(), &mut header, postings).unwrap();
         file.rewind().and_then(|()| file.read_to_end(&mut bytes)).unwrap();
         bytes

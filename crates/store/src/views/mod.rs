@@ -8,21 +8,28 @@
 //!
 //! * An acknowledgement does not wait for them.
 //! * They need no fsync, because what a power cut takes is indexed again from the log.
-//! * They may be deleted at any time. The store does so if they are damaged or belong to another log, and the caller then indexes
-//!   everything again. To detect another log, they hold the checksums of its first entry and of the last one indexed.
+//! * They may be deleted at any time. A start does so if they are damaged or belong to another log ([`identity`]), and the caller then
+//!   indexes everything again.
 //!
-//! One thread carries out all requests in order, so a read sees every operation submitted before it. Each row has a checksum, so that a bit
-//! that flipped shows nobody a message of another conversation.
+//! One thread carries out all requests in order, so a read sees every operation submitted before it. Each page has a checksum
+//! ([`pages`]), so damage changes no answer: the read fails, and the thread [rebuilds](rebuild) the views. A damaged entry of the log fails
+//! only the reads that need it.
 //!
-//! Not done: if such a flip makes a row disappear and SQLite does not notice, the row is missing until the file is deleted.
+//! Not done: a page that the disk replaces by an earlier version of itself is not noticed.
 
+mod file;
+mod identity;
 mod index;
 mod open;
+mod pages;
 mod query;
 mod read;
 mod reader;
+mod rebuild;
 mod scratch;
+mod source;
 mod thread;
+pub(crate) mod vfs;
 
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
@@ -39,10 +46,12 @@ use crate::error::ReadError;
 use crate::search::{Catalog, OneSearch, SearchJob, SearchThreads};
 use thread::{Job, contain_read};
 
+pub(crate) use identity::LogIdentity;
 pub(crate) use open::{OpenedViews, open};
 pub use query::{PageQuery, Records, RecordsQuery, Since, SinceQuery, TimelinePage};
-pub(crate) use reader::{SavedViews, ViewsReader, ViewsSource};
+pub(crate) use reader::ViewsReader;
 pub use scratch::ScratchLog;
+pub(crate) use source::{SavedViews, ViewsSource};
 pub(crate) use thread::ViewsThread;
 
 /// Sends requests to the thread that owns the views. No method blocks, except [`Views::settle`].
@@ -120,6 +129,11 @@ impl Views {
             self.search = Some(SearchThreads::start(&self.source, &self.catalog, erase_within)?);
         }
         Ok(())
+    }
+
+    /// Builds the search index again. That is necessary if a text has appeared or vanished without an entry that says so.
+    pub fn rebuild_search_index(&self) {
+        self.catalog.is_outdated.store(true, Ordering::Relaxed);
     }
 
     /// How many entries the search index covers. Once only the last few hundred are missing, they count too.

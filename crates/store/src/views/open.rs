@@ -6,6 +6,7 @@ use papo_protocol::log::Index;
 use rusqlite::Connection;
 use serde::{Deserialize, Serialize};
 
+use super::identity::LogIdentity;
 use crate::directory::DataDir;
 use crate::disk_error::DiskError;
 use crate::error::OpenError;
@@ -14,12 +15,13 @@ use crate::meta::{self, Key};
 use crate::sqlite::{self, Durability};
 
 /// The version of the tables. There are no migrations: tables of another version are deleted.
-const SCHEMA: u32 = 13;
+const SCHEMA: u32 = 14;
 
 /// The page cache, in KiB. Each list grows at an end of its own, so an import touches thousands of pages again and again.
 pub(super) const CACHE_KIB: i32 = 8192;
 
 const STATE: Key<State> = Key::new("state");
+const IDENTITY: Key<LogIdentity> = Key::new("log");
 
 pub(super) const TABLES: &str = "
     CREATE TABLE lists (
@@ -34,11 +36,11 @@ pub(super) const TABLES: &str = "
     ) STRICT, WITHOUT ROWID;
     CREATE TABLE records (idx INTEGER PRIMARY KEY, crc INTEGER NOT NULL) STRICT;";
 
-/// How far the views are complete, and to which log they belong.
+/// How far the views are complete. Every release reads this, so its checksums tell views of other versions from those of other logs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct State {
+struct State {
     schema: u32,
-    pub(super) applied: Index,
+    applied: Index,
     /// The checksum of the log's first entry.
     first: u32,
     /// The checksum of the entry at `applied`.
@@ -52,6 +54,13 @@ pub(crate) struct OpenedViews {
     pub(crate) applied: Index,
     /// How far the log is known to be committed. Views of another version show that too.
     pub(crate) committed: Index,
+    pub(super) identity: LogIdentity,
+}
+
+/// What a start has found.
+enum Existing {
+    Usable(OpenedViews),
+    Unusable { reason: String, committed: Index },
 }
 
 /// Opens the views of the log that `log` reads, or creates empty ones if none of that log exist.
@@ -61,21 +70,17 @@ pub(crate) fn open(dir: &DataDir, log: &LogReader) -> Result<OpenedViews, OpenEr
     let mut committed = 0;
     if path.try_exists().map_err(|error| OpenError::io(&path, error))? {
         let reason = match open_existing(&path, log) {
-            Ok(Some((connection, State { schema: SCHEMA, applied, .. }))) => {
-                return Ok(OpenedViews { connection, applied, committed: applied });
+            Ok(Existing::Usable(opened)) => return Ok(opened),
+            Ok(Existing::Unusable { reason, committed: known }) => {
+                committed = known;
+                reason
             }
-            Ok(Some((_, state))) => {
-                committed = state.applied;
-                "they belong to another version".to_owned()
-            }
-            Ok(None) => "they belong to another log".to_owned(),
-            Err(error) if error.is_corrupt() => error.to_string(),
+            Err(error) if error.is_corrupt() => format!("they are damaged: {error}"),
             Err(error) => return Err(explain(error)),
         };
         tracing::warn!(path = %path.display(), reason, "rebuilding the views");
     }
-    sqlite::remove(&path).map_err(|error| OpenError::io(&path, error))?;
-    Ok(OpenedViews { connection: create(&path).map_err(explain)?, applied: 0, committed })
+    Ok(OpenedViews { committed, ..recreate(&path).map_err(explain)? })
 }
 
 /// Records that the views are complete up to `applied`.
@@ -83,33 +88,51 @@ pub(super) fn note_applied(
     connection: &Connection,
     log: &LogReader,
     applied: Index,
+    identity: LogIdentity,
 ) -> Result<(), DiskError> {
-    let first = log.checksum(1)?;
-    let last = log.checksum(applied)?;
-    let (Some(first), Some(last)) = (first, last) else {
-        return Err(DiskError::damaged(format!("entry {applied} was applied but is not in the log")));
-    };
-    meta::put(connection, &STATE, &State { schema: SCHEMA, applied, first, last })
+    let [first, last] = checksums(log, applied).unwrap_or_default();
+    meta::put(connection, &STATE, &State { schema: SCHEMA, applied, first, last })?;
+    meta::put(connection, &IDENTITY, &identity)
 }
 
-/// Returns `None` if the views are of another log.
-fn open_existing(path: &Path, log: &LogReader) -> Result<Option<(Connection, State)>, DiskError> {
+/// The checksums for a [`State`], if both entries can be read.
+fn checksums(log: &LogReader, applied: Index) -> Option<[u32; 2]> {
+    Some([log.checksum(1).ok()??, log.checksum(applied).ok()??])
+}
+
+fn open_existing(path: &Path, log: &LogReader) -> Result<Existing, DiskError> {
+    let unusable = |reason: &str, committed| Ok(Existing::Unusable { reason: reason.to_owned(), committed });
+    // The pages of other versions may have no checksums.
+    let State { schema, applied, first, last } = meta::require(&sqlite::open_untouched(path)?, &STATE)?;
+    if schema != SCHEMA {
+        let committed = if checksums(log, applied) == Some([first, last]) { applied } else { 0 };
+        return unusable("they belong to another version", committed);
+    }
+    // SQLite drops the end of a damaged WAL silently. If a checkpoint had copied that end, the rest would hide newer pages.
+    let checkpointed = sqlite::open_without_wal(path).and_then(|file| meta::require(&file, &STATE));
+    if checkpointed.is_ok_and(|state| state.applied > applied) {
+        return Err(DiskError::damaged("their WAL has lost its end"));
+    }
     let connection = connect(path)?;
-    let state = meta::require(&connection, &STATE)?;
-    let fits = state.applied == 0
-        || log.checksum(1)? == Some(state.first) && log.checksum(state.applied)? == Some(state.last);
-    Ok(fits.then_some((connection, state)))
+    let identity = meta::require(&connection, &IDENTITY)?;
+    if !identity.fits(log, applied)? {
+        return unusable("they belong to another log", 0);
+    }
+    Ok(Existing::Usable(OpenedViews { connection, applied, committed: applied, identity }))
 }
 
-fn create(path: &Path) -> Result<Connection, DiskError> {
-    let mut connection = sqlite::create(path)?;
+/// Replaces the views by empty ones.
+pub(super) fn recreate(path: &Path) -> Result<OpenedViews, DiskError> {
+    sqlite::remove(path)?;
+    let (mut connection, identity) = (sqlite::create(path)?, LogIdentity::default());
     let transaction = connection.transaction()?;
     transaction.execute_batch(meta::TABLE)?;
     transaction.execute_batch(TABLES)?;
     meta::put(&transaction, &STATE, &State { schema: SCHEMA, ..State::default() })?;
+    meta::put(&transaction, &IDENTITY, &identity)?;
     transaction.commit()?;
     drop(connection);
-    connect(path)
+    Ok(OpenedViews { connection: connect(path)?, applied: 0, committed: 0, identity })
 }
 
 fn connect(path: &Path) -> Result<Connection, DiskError> {

@@ -46,7 +46,7 @@ impl ReadContext<'_> {
     }
 
     pub(super) fn since(&self, query: &SinceQuery) -> Result<Since, ReadError> {
-        let since = self.explain(self.known(query))?;
+        let since = self.known(query).map_err(|error| ReadError::new(self.log.path(), &error))?;
         let indices = self.explain(self.since_indices(query, since))?;
         let (entries, up_to, more) = self.cut(indices, since, query.limit)?;
         Ok(Since { entries, restored: (since < query.since).then_some(since), up_to, more })
@@ -181,7 +181,7 @@ impl ReadContext<'_> {
     }
 
     fn entry(&self, index: Index) -> Result<Entry, DiskError> {
-        let missing = || DiskError::damaged(format!("entry {index} was indexed but is not in the log"));
+        let missing = || DiskError::DamagedEntry(index, "it was indexed but is not in the log".to_owned());
         let mut entry = self.log.entry(index)?.ok_or_else(missing)?;
         let erasable =
             [ErasableData::Text, ErasableData::Name, ErasableData::ChannelName].map(|kind| kind(index));

@@ -1,77 +1,67 @@
 //! Reads the views from other threads than their own.
 
-use std::collections::BTreeSet;
 use std::io;
-use std::path::PathBuf;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use papo_chat::views::Tables;
-use papo_protocol::log::{ErasableData, Index};
+use papo_protocol::log::Index;
 use rusqlite::Connection;
 
+use super::identity::LogIdentity;
 use super::query::RecordsQuery;
 use super::read::ReadContext;
-use super::thread::report;
-use crate::directory::{DataDir, free_bytes};
+use super::source::{Generation, SavedViews, ViewsSource};
+use crate::directory::free_bytes;
 use crate::disk_error::DiskError;
 use crate::error::ReadError;
-use crate::event::Reporter;
 use crate::log::LogReader;
 use crate::sqlite::open_read_only;
 
 /// The page cache of each connection, in KiB. These readers seldom need a page twice.
 const CACHE_KIB: i32 = 256;
 
-/// What other connections need to know of what the views have saved.
-#[derive(Debug, Default)]
-pub(crate) struct SavedViews {
-    pub(crate) applied: Index,
-    /// What the entries up to there erase, and the log may still hold.
-    pub(super) erased: BTreeSet<ErasableData>,
-}
-
-/// Opens readers. Clones share what the views' thread has saved.
-#[derive(Clone, Debug)]
-pub(crate) struct ViewsSource {
-    pub(super) dir: Arc<DataDir>,
-    pub(super) saved: Arc<Mutex<Arc<SavedViews>>>,
-    pub(super) reporter: Reporter,
-}
-
 /// The views and the log, on connections of its own. It holds no long transaction, which would keep their WALs from being emptied.
 pub(crate) struct ViewsReader {
     connection: Connection,
+    generation: Generation,
     path: PathBuf,
     log: LogReader,
     source: ViewsSource,
 }
 
 impl ViewsSource {
-    pub(super) fn publish(&self, saved: SavedViews) {
-        *self.saved.lock().unwrap_or_else(PoisonError::into_inner) = Arc::new(saved);
-    }
-
-    /// Returns the reader in `slot`, and opens one if there is none.
+    /// Returns the reader in `slot`, and opens one if there is none, or if its file was replaced.
     pub(crate) fn open_once<'a>(
         &self,
         slot: &'a mut Option<ViewsReader>,
     ) -> Result<&'a ViewsReader, ReadError> {
-        let path = self.dir.views();
-        let reader = slot.take().map_or_else(|| self.open(path.clone()), Ok);
-        Ok(slot.insert(reader.map_err(|error| ReadError::new(&path, &error))?))
+        let reader = slot.take().filter(ViewsReader::is_current).map_or_else(|| self.open(), Ok)?;
+        Ok(slot.insert(reader))
     }
 
-    fn open(&self, path: PathBuf) -> Result<ViewsReader, DiskError> {
-        let connection = open_read_only(&path)?;
-        connection.pragma_update(None, "cache_size", -CACHE_KIB)?;
-        let log = LogReader::open_with_cache(&self.dir, Some(CACHE_KIB))?;
-        Ok(ViewsReader { connection, path, log, source: self.clone() })
+    fn open(&self) -> Result<ViewsReader, ReadError> {
+        let path = self.dir.views();
+        let (generation, connection) = self.while_whole(|| connect(&path)).ok_or(ReadError::Rebuilding)?;
+        let connection = connection.map_err(|error| match ReadError::new(&path, &error) {
+            error @ ReadError::Corrupt { .. } => self.report(generation, error),
+            error => error,
+        })?;
+        let log = LogReader::open_with_cache(&self.dir, Some(CACHE_KIB))
+            .map_err(|error| ReadError::new(&self.dir.log(), &error))?;
+        Ok(ViewsReader { connection, generation, path, log, source: self.clone() })
     }
+}
+
+fn connect(path: &Path) -> Result<Connection, DiskError> {
+    let connection = open_read_only(path)?;
+    connection.pragma_update(None, "cache_size", -CACHE_KIB)?;
+    Ok(connection)
 }
 
 impl ViewsReader {
     pub(crate) fn saved(&self) -> Arc<SavedViews> {
-        Arc::clone(&self.source.saved.lock().unwrap_or_else(PoisonError::into_inner))
+        self.source.saved()
     }
 
     /// Lets the core read the lists, and the log up to what was `saved`.
@@ -83,13 +73,22 @@ impl ViewsReader {
         self.checked(self.context(saved).tables(read))
     }
 
-    /// The same in one transaction of the log, which is quicker. `read` must not take long.
+    /// The same in one transaction of the log, which is quicker. `read` must not take long. A damaged entry is left to
+    /// [`ViewsReader::report`].
     pub(crate) fn tables_at_once(
         &self,
         saved: &SavedViews,
         read: impl FnOnce(&dyn Tables),
     ) -> Result<(), ReadError> {
-        self.log.in_transaction(|| self.tables(saved, read))?
+        match self.log.in_transaction(|| self.context(saved).tables(read))? {
+            damaged @ Err(ReadError::DamagedEntry { .. }) => damaged,
+            result => self.checked(result),
+        }
+    }
+
+    /// Has what is damaged repaired or rebuilt.
+    pub(crate) fn report(&self, error: ReadError) -> ReadError {
+        self.source.report(self.generation, error)
     }
 
     /// Up to `limit` of the entries after `after` that were not refused.
@@ -105,14 +104,9 @@ impl ViewsReader {
         Ok(indices)
     }
 
-    /// The checksums of the log's first entry and of this one; `None` if the log is shorter.
-    pub(crate) fn log_identity(&self, index: Index) -> Result<Option<[u32; 2]>, DiskError> {
-        Ok(self.log.checksum(1)?.zip(self.log.checksum(index)?).map(Into::into))
-    }
-
-    /// See [`DataDir::is_gone`].
-    pub(crate) fn is_folder_gone(&self) -> bool {
-        self.source.dir.is_gone()
+    /// Whether a cache of the entries up to `applied` may belong to this log.
+    pub(crate) fn has_log(&self, identity: LogIdentity, applied: Index) -> Result<bool, DiskError> {
+        identity.fits(&self.log, applied)
     }
 
     /// The space that is left on the disk.
@@ -120,7 +114,7 @@ impl ViewsReader {
         free_bytes(&self.path)
     }
 
-    fn context<'a>(&'a self, SavedViews { applied, erased }: &'a SavedViews) -> ReadContext<'a> {
+    fn context<'a>(&'a self, SavedViews { applied, erased, .. }: &'a SavedViews) -> ReadContext<'a> {
         ReadContext {
             connection: &self.connection,
             path: &self.path,
@@ -130,11 +124,18 @@ impl ViewsReader {
         }
     }
 
-    /// Damage to the views or the log ends the process, whichever thread finds it.
+    fn is_current(&self) -> bool {
+        self.generation == self.source.generation()
+    }
+
+    /// Reports damage. A file that was replaced may lack rows that were saved since, so nothing that was read from it counts.
     fn checked<T>(&self, result: Result<T, ReadError>) -> Result<T, ReadError> {
-        if let Err(error @ ReadError::Corrupt { .. }) = &result {
-            report(&self.source.reporter, &self.path, error);
+        match result {
+            Err(error @ (ReadError::Corrupt { .. } | ReadError::DamagedEntry { .. })) => {
+                Err(self.report(error))
+            }
+            _ if !self.is_current() => Err(ReadError::Rebuilding),
+            result => result,
         }
-        result
     }
 }

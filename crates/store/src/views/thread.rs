@@ -1,31 +1,34 @@
 use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::mpsc::{Receiver, RecvTimeoutError, SyncSender};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use papo_chat::ViewUpdate;
 use papo_protocol::log::{ErasableData, Index};
 use papo_service::Activity;
-use rusqlite::{Connection, Transaction};
 
-use super::index::Lists;
-use super::open::{OpenedViews, note_applied};
+use super::file::ViewsFile;
+use super::open::OpenedViews;
 use super::query::{PageQuery, Records, RecordsQuery, Since, SinceQuery, TimelinePage};
 use super::read::ReadContext;
-use super::reader::{SavedViews, ViewsSource};
-use crate::checkpoint::Checkpoints;
+use super::rebuild::{RETRY, Rebuild};
+use super::source::{SavedViews, ViewsSource};
 use crate::disk_error::DiskError;
 use crate::error::ReadError;
 use crate::event::Reporter;
 use crate::log::LogReader;
-use crate::sqlite;
 
 /// How many jobs are taken together, so that one transaction can index them all.
 const TOGETHER: usize = 1024;
 
-/// How soon to try again to index what a full disk had no room for, if nothing else happens.
-const RETRY: Duration = Duration::from_millis(200);
+/// How often an idle thread looks for damage that other threads have found.
+const IDLE: Duration = Duration::from_secs(1);
+
+/// How long requests wait for a rebuild before they are refused. That is enough for a small chat, and a broker waits for a second.
+const PATIENCE: Duration = Duration::from_millis(500);
+
+/// After this many new files in a row were damaged, the disk is taken to be broken.
+const MAX_FAILURES: u32 = 3;
 
 /// Receives the answer.
 pub(super) type Reply<T> = Box<dyn FnOnce(Result<T, ReadError>) + Send>;
@@ -58,77 +61,67 @@ impl Job {
 
 /// The thread's state.
 pub(crate) struct ViewsThread {
-    /// Declared before the connection, which must be the last one to close.
-    checkpoints: Checkpoints,
-    connection: Connection,
-    path: PathBuf,
+    stage: Stage,
     log: LogReader,
-    applied: Index,
-    /// Submitted, but not indexed yet: they share a transaction with what follows, or wait for space.
-    unsaved: Vec<(Vec<ViewUpdate>, Index)>,
+    /// The index up to which the views must be complete before they answer.
+    submitted: Index,
     /// Data that must not be shown any more, but may still be on the disk.
     erased: BTreeSet<ErasableData>,
-    reporter: Reporter,
     pub(super) source: ViewsSource,
 }
 
+enum Stage {
+    Serving(Box<ViewsFile>),
+    Rebuilding(Box<Rebuild>),
+}
+
 impl ViewsThread {
-    pub(crate) fn new(
-        opened: OpenedViews,
-        path: PathBuf,
-        log: LogReader,
-        checkpoints: Checkpoints,
-        reporter: Reporter,
-    ) -> Self {
-        let OpenedViews { connection, applied, .. } = opened;
-        let source =
-            ViewsSource { dir: Arc::clone(log.dir()), saved: Arc::default(), reporter: reporter.clone() };
-        source.publish(SavedViews { applied, ..SavedViews::default() });
-        Self {
-            connection,
-            checkpoints,
-            path,
-            log,
-            applied,
-            unsaved: Vec::new(),
-            erased: BTreeSet::new(),
-            reporter,
-            source,
-        }
+    pub(crate) fn new(opened: OpenedViews, log: LogReader, reporter: Reporter) -> Result<Self, DiskError> {
+        let (source, submitted) = (ViewsSource::new(Arc::clone(log.dir()), reporter), opened.applied);
+        let stage = Stage::Serving(Box::new(ViewsFile::start(opened, &source)?));
+        let thread = Self { stage, log, submitted, erased: BTreeSet::new(), source };
+        thread.publish();
+        Ok(thread)
     }
 
     pub(super) fn run(mut self, jobs: &Receiver<Job>) {
-        self.checkpoints.watch(&mut self.connection);
         loop {
-            let first = match self.receive(jobs) {
+            let first = match jobs.recv_timeout(self.pause()) {
                 Ok(job) => Some(job),
                 Err(RecvTimeoutError::Timeout) => None,
                 Err(RecvTimeoutError::Disconnected) => break,
             };
             for job in first.into_iter().chain(jobs.try_iter().take(TOGETHER)) {
-                if self.reporter.has_failed() {
+                self.rebuild_if_damaged();
+                if self.has_failed() {
                     job.refuse();
                 } else {
                     self.carry_out(job);
                 }
             }
-            if let Err(error) = self.save().and_then(|()| self.forget_erased()) {
-                self.give_up(&error);
+            if !self.has_failed() {
+                self.save();
+                self.rebuild_if_damaged();
+                self.continue_rebuild();
+                self.forget_erased();
+                self.publish();
             }
-            self.publish();
         }
-        if !self.reporter.has_failed()
-            && let Err(error) = sqlite::checkpoint_on_close(&self.connection)
-        {
-            tracing::warn!(error = %error, "no checkpoint on close: the WAL stays");
+        if !self.has_failed() {
+            self.save();
+            if let Stage::Serving(file) = self.stage {
+                file.close();
+            }
         }
     }
 
-    fn receive(&self, jobs: &Receiver<Job>) -> Result<Job, RecvTimeoutError> {
-        if self.unsaved.is_empty() {
-            jobs.recv().map_err(|_| RecvTimeoutError::Disconnected)
-        } else {
-            jobs.recv_timeout(RETRY)
+    /// How long to wait for a job.
+    fn pause(&self) -> Duration {
+        match &self.stage {
+            _ if self.has_failed() => Duration::MAX,
+            Stage::Serving(file) if file.is_saved() => IDLE,
+            Stage::Serving(_) => RETRY,
+            Stage::Rebuilding(rebuild) => rebuild.pause(),
         }
     }
 
@@ -136,140 +129,117 @@ impl ViewsThread {
         match job {
             Job::Index { updates, applied } => {
                 self.erased.extend(updates.iter().flat_map(|update| &update.erases));
-                self.unsaved.push((updates, applied));
+                self.submitted = self.submitted.max(applied);
+                // A rebuild gets these from the log, so they need not wait in memory.
+                if let Stage::Serving(file) = &mut self.stage {
+                    file.submit(updates, applied);
+                }
             }
             Job::Page(query, reply) => reply(self.answer(|reading| reading.page(&query))),
             Job::Since(query, reply) => reply(self.answer(|reading| reading.since(&query))),
             Job::Records(query, reply) => reply(self.answer(|reading| reading.records(query))),
             Job::Tables(job) => job(Ok(self)),
             Job::Settle(done) => {
-                if let Err(error) = self.save() {
-                    self.give_up(&error);
-                }
+                self.save();
                 // The caller may have stopped waiting.
                 let _ = done.send(());
             }
         }
     }
 
-    /// Answers from views that include everything submitted so far. What a full disk has no room for is indexed for this read only.
+    /// Answers from views that include everything submitted so far.
     pub(super) fn answer<T>(
         &mut self,
         read: impl FnOnce(&ReadContext<'_>) -> Result<T, ReadError>,
     ) -> Result<T, ReadError> {
-        let answer = self.save().and_then(|()| {
-            let explain = |error: DiskError| ReadError::new(&self.path, &error);
-            let (transaction, applied) =
-                index_all(&mut self.connection, &self.unsaved, self.applied).map_err(explain)?;
-            let context = ReadContext {
-                connection: &transaction,
-                path: &self.path,
-                log: &self.log,
-                erased: &self.erased,
-                applied,
-            };
-            contain_read(|| read(&context))
-        });
-        if let Err(error) = &answer {
-            self.give_up(error);
-        }
-        answer
+        let Stage::Serving(file) = &mut self.stage else { return Err(ReadError::Rebuilding) };
+        let answer = file.read(&self.log, &self.erased, |context| contain_read(|| read(context)));
+        answer.map_err(|error| self.report(error))
     }
 
     /// Saves what was submitted, and returns whether other connections can now read all of it.
     pub(super) fn share(&mut self) -> bool {
-        if let Err(error) = self.save() {
-            self.give_up(&error);
-        }
+        self.save();
         self.publish();
-        self.unsaved.is_empty() && !self.reporter.has_failed()
+        matches!(&self.stage, Stage::Serving(file) if file.is_saved()) && !self.has_failed()
     }
 
     fn publish(&self) {
-        self.source.publish(SavedViews { applied: self.applied, erased: self.erased.clone() });
+        if let Stage::Serving(file) = &self.stage {
+            let erased = self.erased.clone();
+            self.source.publish(SavedViews { applied: file.applied, log: file.identity, erased });
+        }
     }
 
-    /// Indexes what was submitted. If the disk is full, it stays queued.
-    fn save(&mut self) -> Result<(), ReadError> {
-        if self.unsaved.is_empty() {
-            return Ok(());
+    fn save(&mut self) {
+        if let Stage::Serving(file) = &mut self.stage
+            && let Err(error) = file.save(&self.log)
+        {
+            self.report(error);
         }
-        match self.save_all() {
-            Ok(applied) => {
-                self.applied = applied;
-                self.unsaved.clear();
-                let checkpointed = self.checkpoints.turn(&self.connection);
-                checkpointed.map_err(|error| ReadError::new(&self.path, &error))
+    }
+
+    /// Begins a rebuild if any thread has found damage.
+    fn rebuild_if_damaged(&mut self) {
+        let Some(reason) = self.source.begin_rebuild() else { return };
+        let path = self.source.dir.views();
+        let failures = match &self.stage {
+            Stage::Serving(_) => 0,
+            Stage::Rebuilding(rebuild) => rebuild.failures + 1,
+        };
+        self.stage = Stage::Rebuilding(Box::new(Rebuild::new(failures)));
+        if failures >= MAX_FAILURES {
+            return self.source.reporter.fail(&path, &DiskError::damaged(reason));
+        }
+        tracing::warn!(path = %path.display(), reason, "the views are damaged: rebuilding them from the log");
+        let began = Instant::now();
+        while began.elapsed() < PATIENCE
+            && matches!(&self.stage, Stage::Rebuilding(rebuild) if rebuild.pause().is_zero())
+        {
+            self.continue_rebuild();
+        }
+    }
+
+    fn continue_rebuild(&mut self) {
+        let Stage::Rebuilding(rebuild) = &mut self.stage else { return };
+        match rebuild.step(&self.source, &self.log, self.submitted) {
+            Ok(Some(file)) => {
+                tracing::info!(entries = file.applied, "the views are rebuilt");
+                self.stage = Stage::Serving(Box::new(file));
+                self.publish();
             }
-            Err(error) if error.is_full() => Ok(()),
-            Err(error) => Err(ReadError::new(&self.path, &error)),
+            Ok(None) => {}
+            Err(error) => drop(self.report(error)),
         }
     }
 
-    fn save_all(&mut self) -> Result<Index, DiskError> {
-        let (transaction, applied) = index_all(&mut self.connection, &self.unsaved, self.applied)?;
-        if applied > self.applied {
-            note_applied(&transaction, &self.log, applied)?;
-        }
-        transaction.commit()?;
-        Ok(applied)
-    }
-
-    /// Forgets erasures that the log has carried out meanwhile.
-    fn forget_erased(&mut self) -> Result<(), ReadError> {
-        while let Some(first) = self.erased.first() {
-            let entry = self.log.entry(first.index());
-            let entry = entry.map_err(|error| ReadError::new(self.log.path(), &error))?;
-            if entry.is_some_and(|entry| entry.holds(*first)) {
-                break;
+    /// Forgets erasures that the log has carried out meanwhile. It stops at the first that is left, but not at a damaged entry.
+    fn forget_erased(&mut self) {
+        let mut done = Vec::new();
+        for &what in &self.erased {
+            match self.log.entry(what.index()) {
+                Ok(Some(entry)) if entry.holds(what) => break,
+                Ok(_) => done.push(what),
+                // The erasure itself reports it.
+                Err(DiskError::DamagedEntry(..)) => {}
+                Err(error) => return self.source.reporter.fail(self.log.path(), &error),
             }
-            self.erased.pop_first();
         }
-        Ok(())
+        for what in done {
+            self.erased.remove(&what);
+        }
     }
 
-    fn give_up(&mut self, error: &ReadError) {
-        report(&self.reporter, &self.path, error);
-        if self.reporter.has_failed() {
-            self.unsaved.clear();
-        }
+    fn report(&self, error: ReadError) -> ReadError {
+        self.source.report(self.source.generation(), error)
+    }
+
+    fn has_failed(&self) -> bool {
+        self.source.reporter.has_failed()
     }
 }
 
 /// Turns a panic into an error. A read changes nothing, and unwinding ends its statements and transactions, and frees its locks.
 pub(super) fn contain_read<T>(read: impl FnOnce() -> Result<T, ReadError>) -> Result<T, ReadError> {
     Activity::Job("read").contain_panic(read).unwrap_or(Err(ReadError::Bug))
-}
-
-/// Reports a failure, and deletes damaged views so that the next start creates them again.
-pub(super) fn report(reporter: &Reporter, views: &Path, error: &ReadError) {
-    if let ReadError::Corrupt { path, .. } = error
-        && path == views
-        && let Err(error) = sqlite::remove(views)
-    {
-        tracing::warn!(path = %views.display(), %error, "damaged, and cannot be deleted");
-    }
-    reporter.fail_read(error);
-}
-
-/// Indexes updates after `applied` in a new transaction, and returns the index up to which that is complete.
-fn index_all<'a>(
-    connection: &'a mut Connection,
-    updates: &[(Vec<ViewUpdate>, Index)],
-    mut applied: Index,
-) -> Result<(Transaction<'a>, Index), DiskError> {
-    let transaction = connection.transaction()?;
-    let mut lists = Lists::new(&transaction);
-    for (updates, up_to) in updates {
-        for update in updates.iter().filter(|update| update.index > applied) {
-            Activity::Entry { index: update.index, target: "the views" }.run(|| {
-                #[cfg(feature = "sabotage")]
-                crate::sabotage::strike("views", &update.index.to_string());
-                lists.add(update)
-            })?;
-        }
-        applied = applied.max(*up_to);
-    }
-    drop(lists);
-    Ok((transaction, applied))
 }

@@ -25,7 +25,7 @@ fn store(dir: &Path, entries: impl IntoIterator<Item = Entry>) -> Started {
 }
 
 /// Every list that the chat may have rows in.
-fn lists(chat: &MemoryChat) -> Vec<List> {
+pub(crate) fn lists(chat: &MemoryChat) -> Vec<List> {
     let mut timelines: Vec<_> = chat.accepted.iter().flat_map(|update| update.timelines.clone()).collect();
     timelines.sort_unstable();
     timelines.dedup();
@@ -58,7 +58,7 @@ fn lists(chat: &MemoryChat) -> Vec<List> {
 }
 
 /// The rows of each list: all of them, and those of some ranges from the last one back.
-fn rows(tables: &dyn Rows, lists: &[List]) -> Vec<Vec<Row>> {
+pub(crate) fn rows(tables: &dyn Rows, lists: &[List]) -> Vec<Vec<Row>> {
     let of_list = |list: &List| {
         let mut rows = tables.all(*list);
         let middle = rows.get(rows.len() / 2).map(|row| row.index);

@@ -3,6 +3,7 @@
 mod chunks;
 mod crash;
 mod damage;
+mod damaged_views;
 mod disk;
 mod erase;
 mod folder;
@@ -10,6 +11,7 @@ mod golden;
 mod lists;
 mod log;
 mod rewrite;
+mod salvage;
 mod search;
 mod support;
 mod versions;

@@ -15,9 +15,11 @@ use papo_fuzz::chat::USERS;
 use papo_fuzz::samples::{TIME, name, operation_at};
 use papo_protocol::log::{DiskWrite, Entry, Index, Payload};
 use papo_protocol::query::{QueryReply, RankedSearch, Search};
+use papo_store::ReadError;
 use serde_json::json;
 use tempfile::TempDir;
 
+use crate::damaged_views::{add_to_checksum, expect_damaged};
 use crate::disk::Disk;
 use crate::support::{Started, ask, open, set_aside, wait_until};
 
@@ -337,6 +339,26 @@ fn a_lost_damaged_or_foreign_index_changes_no_result_and_is_built_again() {
     assert!(used(dir.path()) < with_index);
     fs::rename(dir.path().join("elsewhere"), dir.path().join("search")).unwrap();
     assert!(set_aside(dir.path()).unwrap().join("search").is_dir());
+}
+
+#[test]
+fn a_damaged_entry_stays_a_gap_in_the_index_until_it_is_repaired() {
+    let (mirror, first) = filled(Mirror::new(SOON), "oi");
+    let (damaged, folder) = (first + 700, mirror.dir.path().join("search"));
+    add_to_checksum(mirror.dir.path(), damaged, 1);
+    mirror.store.running.views.rebuild_search_index();
+    expect_damaged(&mirror.store, damaged);
+    let others = (0..1500).filter(|number| *number != 700).collect();
+    wait_until("the index has all other words", || numbers_in(&folder) == others);
+    let views = &mirror.store.running.views;
+    let is_covered =
+        ask(|reply| views.search(move |_, index| index.open(&(damaged..=damaged)).is_some(), reply));
+    assert_eq!(is_covered, Ok(false));
+    let read = ask(|reply| views.search(move |tables, _| tables.entry(damaged), reply));
+    assert!(matches!(read, Err(ReadError::DamagedEntry { index, .. }) if index == damaged));
+
+    add_to_checksum(mirror.dir.path(), damaged, -1);
+    wait_until("the index has all words", || numbers_in(&folder) == (0..1500).collect());
 }
 
 #[test]

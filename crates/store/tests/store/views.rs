@@ -11,12 +11,10 @@ use papo_protocol::clock::WallTime;
 use papo_protocol::log::{DiskWrite, Entry, Index, NameRef, Payload};
 use papo_protocol::operation::{SendMessage, SendToChannel};
 use papo_protocol::{Operation, Timeline};
-use papo_store::{
-    PageQuery, ReadError, RecordsQuery, Since, SinceQuery, Store, StoreEvent, TimelinePage, Views,
-};
+use papo_store::{PageQuery, ReadError, RecordsQuery, Since, SinceQuery, TimelinePage, Views};
 use proptest::prelude::*;
 
-use crate::support::{append, ask, copy, kept, open, open_again, said, start};
+use crate::support::{append, ask, kept, open, open_again, said, start};
 
 /// The numbers of channels and of people. Some are equal, and must not be confused.
 const CHANNELS: [Index; 3] = [1, 2, 300];
@@ -298,39 +296,4 @@ fn expect_rebuilt(dir: &Path) {
     for timeline in timelines() {
         assert_eq!(page_through(&views, timeline).unwrap(), indices_in(timeline, LAST));
     }
-}
-
-#[test]
-fn flipped_bits_never_show_a_message_in_another_conversation() {
-    let dir = tempfile::tempdir().unwrap();
-    store_all(dir.path(), LAST);
-    proptest!(cases(100), |(place in 0.0..1.0, bit in 0_u8..8)| {
-        let copied = tempfile::tempdir().unwrap();
-        copy(dir.path(), copied.path());
-        let path = copied.path().join("views.db");
-        let mut bytes = fs::read(&path).unwrap();
-        let at = (bytes.len() as f64 * place) as usize;
-        bytes[at] ^= 1 << bit;
-        fs::write(&path, bytes).unwrap();
-        let store = Store::open(copied.path()).unwrap();
-        let indexed = store.indexed();
-        let started = start(store);
-        started.running.views.index(updates(indexed + 1..=LAST), LAST);
-        let mut refused = false;
-        for timeline in timelines() {
-            match page_through(&started.running.views, timeline) {
-                Ok(found) => {
-                    let expected = indices_in(timeline, LAST);
-                    prop_assert!(found.iter().all(|index| expected.contains(index)));
-                }
-                Err(ReadError::Corrupt { .. } | ReadError::Stopped) => refused = true,
-                Err(error) => panic!("{error}"),
-            }
-        }
-        if refused {
-            prop_assert!(matches!(started.event(), StoreEvent::Failed { .. }), "it was reported");
-            drop(started);
-            expect_rebuilt(copied.path());
-        }
-    });
 }
