@@ -1,18 +1,26 @@
 //! `papo disk`: decisions about a servidor's data that only an operator should take.
 
+mod check;
+mod others;
+
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::sync::mpsc;
+use std::time::Duration;
 
 use papo_protocol::log::DiskWrite;
 use papo_protocol::voters::DiskId;
 use papo_service::{Boot, Failure, Settings};
-use papo_store::{OpenError, SetAsideError, StoppedLog, Store, StoreEvent};
+use papo_store::{ClaimedDisk, OpenError, SetAsideError, StoppedLog, Store, StoreEvent};
+use papo_transport::{HostPort, ZmqContext};
 
 use crate::consent::Consent;
 
-/// Repairs a servidor's data directory. The servidor must be stopped.
+/// How long a running servidor may take to stop.
+const STOPPING: Duration = Duration::from_secs(30);
+
+/// Empties a servidor's disk so that it is filled again, undoes that, or gives a restored disk a new identity
 #[derive(clap::Parser)]
 #[command(name = "papo disk", version)]
 pub(crate) struct Disk {
@@ -35,18 +43,48 @@ struct Change {
     consent: Consent,
 }
 
+#[derive(clap::Args)]
+struct SetAside {
+    #[command(flatten)]
+    change: Change,
+    /// Servidores to ask [default: those of the `papo local` or the Compose project that has this folder, or those that the disk remembers]
+    #[arg(long, value_name = "HOST:PORT,...", value_delimiter = ',')]
+    from: Vec<HostPort>,
+    /// Only check the others, and change nothing
+    #[arg(long, hide_env = true)]
+    check: bool,
+    /// Do not check the others. What only this disk has is then missing from the chat
+    #[arg(long, conflicts_with = "check", hide_env = true)]
+    force: bool,
+}
+
 #[derive(clap::Subcommand)]
 enum Action {
     /// Moves a servidor's data into a new directory inside the data directory, and prints its path
     ///
-    /// Use this if the servidor refuses to read its data (exit code 74), and people can still write without
-    /// it. It then starts with an empty disk, and copies the log before it becomes a voter again. Without a
+    /// Use this if the servidor cannot read its data (exit code 74), or its disk keeps failing. A servidor that runs stops for it, and
+    /// whatever runs the chat starts it again. It then has an empty disk, and copies the log before it becomes a voter again. Without a
     /// coordinator it waits, and founds no new chat: see docs/troubleshooting.md#replace-a-disk.
-    SetAside(Change),
+    ///
+    /// First the other servidores check their logs and files. They must be a majority of the voters without this one, and have a good copy
+    /// of everything. If the whole chat is stopped, their folders beside this one are read instead. Otherwise the command says what is
+    /// missing, changes nothing, and exits with 1. Servidores of release 0.5.0 cannot check their logs while they run.
+    SetAside(SetAside),
+    /// Checks that the other servidores have everything, before you delete a servidor's disk yourself
+    ///
+    /// It is the check of set-aside for Kubernetes. Run it in the pod of any servidor that runs.
+    CheckOthers {
+        /// The servidor whose disk is to go
+        #[arg(value_name = "NAME")]
+        name: String,
+        /// Servidores to ask
+        #[arg(long, value_name = "HOST:PORT,...", value_delimiter = ',', default_value = "127.0.0.1:5570")]
+        from: Vec<HostPort>,
+    },
     /// Moves the data that was last set aside back, unless the servidor has stored anything since
     ///
-    /// If only log.db has vanished, the servidor sets the rest of its data aside by itself. If you get that file back, move it into
-    /// the folder aside-* before you run this. `papo export --from-disk` also reads such a folder where it is.
+    /// The servidor must be stopped. If only log.db has vanished, the servidor sets the rest of its data aside by itself. If you get that
+    /// file back, move it into the folder aside-* before you run this. `papo export --from-disk` also reads such a folder where it is.
     PutBack(Data),
     /// Gives a servidor's disk a new identity, because its content was restored
     ///
@@ -60,7 +98,12 @@ impl Settings for Disk {}
 
 pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
     papo_service::run_tool_from(arguments, |boot: Boot<Disk>| match boot.settings.action {
-        Action::SetAside(Change { of: Data { data }, consent }) => set_aside(&data, consent),
+        Action::SetAside(settings) => set_aside(&settings, &boot.context),
+        Action::CheckOthers { name, from } => {
+            check::for_name(&name, &from, &boot.context)?;
+            println!("The others have everything, and can go on without the disk of {name}.");
+            Ok(())
+        }
         Action::PutBack(Data { data }) => {
             let place = papo_store::put_back(&data).map_err(unmoved)?;
             println!("moved back from {}", place.display());
@@ -74,11 +117,29 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
     })
 }
 
-fn set_aside(data: &Path, consent: Consent) -> Result<(), Failure> {
-    consent.ask_at_terminal(
-        "This may be the last copy of the chat, unless people can still write without this servidor.\nSet it aside?",
-    )?;
-    let place = papo_store::set_aside(data).map_err(unmoved)?;
+fn set_aside(settings: &SetAside, context: &ZmqContext) -> Result<(), Failure> {
+    let SetAside { change: Change { of: Data { data }, consent }, from, check, force } = settings;
+    if *check {
+        check::for_folder(data, from, context)?;
+        println!("The others have everything, and can go on without this disk.");
+        return Ok(());
+    }
+    consent.ask_at_terminal(if *force {
+        "This may be the last copy of the chat, or of a part of it.\nSet it aside?"
+    } else {
+        "If the others have everything, this servidor gets an empty disk, and copies the chat from them.\nSet it aside?"
+    })?;
+    let refused = |why| {
+        Failure::failed(format!(
+            "nothing was changed: {why}\nThis disk may have the last copy of something: see docs/troubleshooting.md#replace-a-disk. \
+             --force sets it aside anyway."
+        ))
+    };
+    let needs_check = !force && papo_store::may_have_entries(data);
+    let majority = if needs_check { check::for_folder(data, from, context).map_err(refused)? } else { None };
+    let disk = ClaimedDisk::take(data, STOPPING).map_err(unmoved)?;
+    majority.map(check::Majority::confirm).transpose().map_err(refused)?;
+    let place = disk.set_aside().map_err(unmoved)?;
     println!("moved to {}", place.display());
     eprintln!(
         "This servidor can get the chat back only from a coordinator, so keep that folder until `papo status --check` and `papo files check` pass. \

@@ -1,7 +1,7 @@
 //! Decides which history several logs hold, and how much of each log belongs to it.
 //!
 //! The most up-to-date log wins, as in an election. An entry of another log counts only where both are known to match. Epochs show that
-//! within one history only, because another chat, or disks that were put back, use the same numbers. So the entries themselves are compared.
+//! within one history only, because another chat, or disks that were put back, use the same numbers. So the entries are compared too.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Display;

@@ -10,7 +10,7 @@ use papo_store::StoppedLog;
 
 use crate::folder;
 use crate::history::History;
-use crate::source::{Found, walk};
+use crate::source::{Found, Source, walk};
 use crate::texts::{absent, merge};
 
 /// Checks that `others` can elect a coordinator, and have every entry, text and chunk that is left in `own`.
@@ -25,11 +25,8 @@ pub fn check_others(own: &Path, others: &[PathBuf]) -> Result<(), Failure> {
     let is_other: Vec<_> = sources.iter().map(|source| source.folder != own).collect();
     let is_certain = |folder: &PathBuf| folder != own && history.certain.contains(folder);
     let their_end = sources.iter().filter(|source| source.folder != own).map(|source| source.reach).max();
-    let disks: Vec<DiskId> = sources
-        .iter()
-        .filter(|source| is_certain(&source.folder))
-        .filter_map(|source| source.disk())
-        .collect();
+    let disks: Vec<DiskId> =
+        sources.iter().filter(|source| is_certain(&source.folder)).filter_map(Source::disk).collect();
 
     let mut voters = VoterHistory::default();
     let mut gap = None;

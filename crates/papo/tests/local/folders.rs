@@ -55,15 +55,17 @@ fn data_that_was_set_aside_starts_no_empty_chat_and_a_deleted_folder_is_refilled
     chat.stop();
     let [first, second, third] = [1, 2, 3].map(|number| chat.data.join(format!("servidor-{number}")));
     fs::remove_dir_all(third).expect("deleted");
-    let on_both = |action| [&first, &second].map(|disk| papo_says(&["disk", action, "--data", text(disk)]));
+    let on_both = |action: &[&str]| {
+        [&first, &second].map(|disk| papo_says(&[&["disk"], action, &["--data", text(disk)]].concat()))
+    };
 
-    on_both("set-aside");
+    on_both(&["set-aside", "--force"]);
     chat.papo.start();
     assert_eq!(until("it refuses", PATIENCE, || chat.papo.ended()), ProcessExit::Exited(78));
     assert!(chat.log().contains("papo disk put-back"), "{}", chat.log());
     chat.papo.kill9();
 
-    on_both("put-back");
+    on_both(&["put-back"]);
     chat.start();
     wait_for(&chat, &chat.context(), 3, "serving");
     assert_eq!(chat.settle("users", &json!({})).data["users"], json!(["ana"]));

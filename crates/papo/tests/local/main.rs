@@ -16,6 +16,7 @@ mod readme;
 mod referencia;
 mod rescue;
 mod restores;
+mod set_aside;
 mod takeout;
 mod terminal;
 mod tokens;

@@ -108,7 +108,8 @@ fn harmful_commands_ask_at_a_terminal() {
         terminal.see("nothing has changed");
         assert_eq!(terminal.end().code(), Some(1), "{words}");
     }
+    assert_eq!(run("disk set-aside --yes").end().code(), Some(1), "no other servidor has the chat");
     assert!(log.exists());
-    assert!(run("disk set-aside --yes").end().success());
+    assert!(run("disk set-aside --yes --force").end().success());
     assert!(!log.exists());
 }
