@@ -99,3 +99,29 @@ fn a_wrong_key_neither_reads_nor_writes() {
         world.place.lock().objects.remove("head.age");
     }
 }
+
+#[test]
+fn a_text_that_the_chat_has_lost_stays_in_the_archive() {
+    let mut world = World::new();
+    let lost = world.say("a última cópia");
+    world.go_on(1);
+    let first = world.names("log").remove(0);
+    let first_bytes = world.objects()[&first].clone();
+    world.chat.tables.log[lost as usize - 1].erase_text();
+    for _ in 0..2 * papo_archive::PARALLEL {
+        world.say("mais");
+        world.go_on(1);
+    }
+    world.pass(31 * DAY);
+    world.settle();
+    assert!(world.plaintext().contains("a última cópia") && !world.objects().contains_key(&first));
+
+    // The merged piece is lost, and only the first of its parts is still there.
+    let merged = world.names("log").remove(0);
+    world.place.lock().objects.remove(&merged);
+    world.place.lock().objects.insert(first, first_bytes);
+    world.archiver = None;
+    world.settle();
+    world.assert_whole();
+    assert!(world.plaintext().contains("a última cópia"));
+}

@@ -32,6 +32,8 @@ pub(super) struct Chat {
     /// The others that these have named.
     peers: Vec<HostPort>,
     coordinator: Option<Client>,
+    /// Those that have left a page unanswered since the last one came. Their copy of an entry may be damaged.
+    silent: Vec<HostPort>,
     downloads: Arc<Mutex<Downloads>>,
     /// How many pages in a row did not come. A slow line gets more time.
     timeouts: u32,
@@ -56,6 +58,7 @@ impl Chat {
             known,
             peers,
             coordinator: None,
+            silent: Vec::new(),
             downloads,
             timeouts: 0,
             gauges,
@@ -79,15 +82,20 @@ impl Chat {
         }
     }
 
-    /// Connects to the coordinator or, if there is none, to the servidor that has applied most.
+    /// Connects to the coordinator or, if there is none, to the servidor that has applied most. A silent one comes last.
     fn connect(&mut self) -> Result<Client, Failure> {
         let given = self.given.clone().addresses();
         let mut answers = ask_each(&self.context, &given, PATIENCE / 3);
         // The peers only now, because the name of a pod that is gone can take long to resolve.
-        if !answers.iter().any(|(_, status)| status.role == Role::Coordinator) {
+        if !answers.iter().any(|(at, status)| status.role == Role::Coordinator && !self.silent.contains(at)) {
             answers = ask_each(&self.context, &[&given[..], &self.peers].concat(), PATIENCE);
         }
-        answers.sort_by_key(|(_, it)| Reverse((it.epoch, it.role == Role::Coordinator, it.applied)));
+        if answers.iter().all(|(at, _)| self.silent.contains(at)) {
+            self.silent.clear();
+        }
+        answers.sort_by_key(|(at, it)| {
+            (self.silent.contains(at), Reverse((it.epoch, it.role == Role::Coordinator, it.applied)))
+        });
         let Some((_, best)) = answers.first() else {
             let names: Vec<_> = given.iter().map(ToString::to_string).collect();
             return Err(Failure::failed(format!(
@@ -107,7 +115,11 @@ impl Chat {
         let request = self.gauges.request(from);
         let reply = client.exchange(request.encode(), PATIENCE * (1 << self.timeouts.min(3)))?;
         self.timeouts = if reply.is_some() { 0 } else { self.timeouts + 1 };
-        let reply = reply.ok_or_else(|| Failure::failed(format!("no answer from {}", self.known[0])))?;
+        let Some(reply) = reply else {
+            self.silent.push(self.known[0].clone());
+            return Err(Failure::failed(format!("no answer from {}", self.known[0])));
+        };
+        self.silent.clear();
         let page = LogPage::decode(&reply)
             .map_err(|_| Failure::failed(papo_status::too_old(&self.known[0].to_string())))?;
         // A servidor that has more to give is worth keeping, too.
