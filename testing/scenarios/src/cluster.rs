@@ -152,6 +152,7 @@ impl Cluster {
             }
             DiskWrite::Vote(vote) => disk.hard_state.vote = vote,
             DiskWrite::ReplaceDiskId(id) => disk.hard_state.disk = id,
+            DiskWrite::Repair(_) | DiskWrite::NoteDamage(_) => unreachable!("no script damages a log"),
             DiskWrite::Erase(erased) => {
                 disk.log.iter_mut().for_each(|entry| Arc::make_mut(entry).erase(erased));
                 self.draw(&format!("{name} erases the text of {}", erased.index()));

@@ -39,6 +39,8 @@ pub(crate) fn message(message: &Message) -> String {
         Message::TransferLeadership { epoch } => format!("TransferLeadership epoch={epoch}"),
         Message::BootstrapEntry(_)
         | Message::DiskRolledBack { .. }
+        | Message::CopiesRequest(_)
+        | Message::Copies(_)
         | Message::ExtentRequest { .. }
         | Message::ExtentReply { .. } => format!("{message:?}"),
     }

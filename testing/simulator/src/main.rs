@@ -41,6 +41,9 @@ struct Options {
     /// Skip all seeds except those in which faults of clocks and files strike all servidores at once, about one in sixteen
     #[arg(long)]
     one_machine: bool,
+    /// Skip all seeds except those in which logs are damaged, about one in three
+    #[arg(long)]
+    damaged_logs: bool,
     /// Replay this seed and print every step on standard error
     #[arg(long, value_name = "N", conflicts_with_all = ["shrink", "replay"])]
     seed: Option<u64>,
@@ -108,7 +111,9 @@ fn random_start() -> u64 {
 
 fn set(what: &str, from: u64, count: u64, options: &Options) -> Findings {
     let threads = options.threads.map_or_else(campaign::processors, usize::from);
-    let is_wanted = |plan: &Plan| plan.one_machine || !options.one_machine;
+    let is_wanted = |plan: &Plan| {
+        (plan.one_machine || !options.one_machine) && (plan.damages_logs() || !options.damaged_logs)
+    };
     println!("{what}: {from}..{}", from + count);
     campaign::run(from..from + count, threads, is_wanted, |progress| match progress {
         Progress::At(seeds, took) => {
@@ -143,7 +148,7 @@ fn report(findings: &Findings, options: &Options) -> ExitCode {
         println!("P7 availability: too many majorities took longer than a second to serve");
         return ExitCode::from(1);
     }
-    if findings.seeds >= ENOUGH && !missing.is_empty() && !options.one_machine {
+    if findings.seeds >= ENOUGH && !missing.is_empty() && !options.one_machine && !options.damaged_logs {
         println!("what never happened was not tested");
         return ExitCode::from(2);
     }

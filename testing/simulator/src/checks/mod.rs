@@ -13,6 +13,7 @@ pub mod p12_erased;
 pub mod p13_private;
 pub mod p14_noticed;
 pub mod p17_mended;
+pub mod p18_whole;
 pub mod p1_durable;
 pub mod p2_once;
 pub mod p3_convergence;

@@ -68,6 +68,11 @@ impl Erased {
         self.by.entry(erased).or_insert(by);
     }
 
+    /// Whether any entry has erased this.
+    pub fn has(&self, what: ErasableData) -> bool {
+        self.by.contains_key(&what)
+    }
+
     /// Checks a servidor that has applied everything up to `applied` and stored the result. `holds` looks up what it still has.
     ///
     /// # Errors

@@ -1,18 +1,19 @@
 //! A simulated disk. Queued writes become durable in order, and one sync covers all that are queued.
 
-use std::collections::{BTreeSet, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
 use papo_chat::ChunkId;
 use papo_chat::repair::{Bookmark, Finding, Task};
 use papo_chat::replica::{HardState, Snapshot, WriteId};
-use papo_protocol::log::{DiskWrite, Entry, ErasableData, Index, Vote};
+use papo_protocol::log::{ClusterId, DamageRecord, DiskWrite, Entry, ErasableData, Index, Payload, Vote};
 use papo_protocol::voters::DiskId;
 
 use super::time::Time;
 use crate::checks::files::content;
 use crate::checks::p3_convergence::at;
 use crate::checks::p17_mended::BadCopies;
+use crate::checks::p18_whole::RowState;
 
 /// What survives a power failure.
 #[derive(Clone, Debug)]
@@ -31,6 +32,16 @@ pub struct Content {
     pub(super) bookmark: Bookmark,
     /// The chunks whose last harm has left a file. Their entries lack the bytes too, since the store returns no wrong ones.
     pub(super) damaged: BTreeSet<Index>,
+    /// The rows of the log that are not whole.
+    pub(super) bad_rows: BTreeMap<Index, RowState>,
+    /// Whether the next repair is reported as done, and not stored.
+    pub(super) refuses_next_repair: bool,
+    /// What its servidor remembers of damage.
+    pub(super) record: DamageRecord,
+    /// The cluster, which is known even if the first entry is damaged.
+    pub(super) cluster: Option<ClusterId>,
+    /// Where the slow check of the log stands.
+    pub(super) scrubbed: Index,
 }
 
 /// What happens to a copy of a chunk.
@@ -53,6 +64,11 @@ impl Content {
             snapshot: None,
             bookmark: Bookmark::default(),
             damaged: BTreeSet::new(),
+            bad_rows: BTreeMap::new(),
+            refuses_next_repair: false,
+            record: DamageRecord::default(),
+            cluster: None,
+            scrubbed: 0,
         }
     }
 
@@ -61,7 +77,8 @@ impl Content {
         HardState { disk: self.id, vote: self.vote.clone(), committed: self.committed }
     }
 
-    fn take(&mut self, write: DiskWrite) {
+    /// Carries out a write. Returns the damaged entry that it has met, if any.
+    fn take(&mut self, write: DiskWrite) -> Option<Index> {
         match write {
             DiskWrite::Append { after, entries, committed } => {
                 let keep = usize::try_from(after).expect("logs are short");
@@ -70,10 +87,16 @@ impl Content {
                     "a write that leaves a gap: after {after} of {}",
                     self.log.len()
                 );
-                assert!(after >= self.committed, "a write that drops what is committed: after {after}");
-                self.log.truncate(keep);
+                assert!(
+                    after >= self.committed || self.record.owed.index >= self.committed,
+                    "a write that drops what is committed, and is not owed: after {after}"
+                );
+                if let Some(Payload::Bootstrap(bootstrap)) = entries.first().map(|entry| &entry.payload) {
+                    self.cluster = Some(bootstrap.cluster);
+                }
+                self.truncate(after);
                 self.log.extend(entries);
-                self.committed = self.committed.max(committed);
+                self.committed = self.committed.min(after).max(committed);
                 assert!(self.committed <= self.log.len() as Index, "committed beyond the end of the log");
             }
             DiskWrite::Vote(vote) => {
@@ -81,13 +104,11 @@ impl Content {
                 self.vote = vote;
             }
             DiskWrite::ReplaceDiskId(id) => self.id = id,
-            DiskWrite::Erase(what) => self.erase(what),
+            DiskWrite::Erase(what) => return self.erase(what),
+            DiskWrite::Repair(copies) => self.repair(copies),
+            DiskWrite::NoteDamage(record) => self.record = record,
         }
-    }
-
-    /// Erases a text or a name from its entry.
-    pub(super) fn erase(&mut self, what: ErasableData) {
-        Arc::make_mut(&mut self.log[at(what.index())]).erase(what);
+        None
     }
 
     /// Takes the bytes of a chunk. Returns false if they were not there.
@@ -105,7 +126,7 @@ impl Content {
 
     /// Whether a text or a name can still be read.
     pub(super) fn has(&self, what: ErasableData) -> bool {
-        self.log.get(at(what.index())).is_some_and(|entry| entry.holds(what))
+        self.read(what.index()).is_some_and(|entry| entry.holds(what))
     }
 
     /// Whether this entry is stored, with the bytes of its chunk unless a later entry or a fault may have taken them.
@@ -143,7 +164,11 @@ pub struct Disk {
     syncing: Option<WriteId>,
     /// Its state.
     pub health: Health,
-    /// Whether a bit has flipped. The next process refuses the disk.
+    /// The content that the database has without its WAL.
+    pub(super) checkpoint: Option<Content>,
+    /// The damaged entries that erasures have met, and that are not reported yet.
+    pub(super) met_damage: Vec<Index>,
+    /// Whether a bit has flipped so that the log cannot be opened. The next process refuses the disk.
     pub damaged: bool,
     /// Whether the next sync fails.
     pub fails: bool,
@@ -166,6 +191,8 @@ impl Disk {
             queue: VecDeque::new(),
             syncing: None,
             health: Health::Well,
+            checkpoint: None,
+            met_damage: Vec::new(),
             damaged: false,
             fails: false,
             slow: 0,
@@ -195,7 +222,7 @@ impl Disk {
         }
         while self.queue.front().is_some_and(|(id, _)| *id <= up_to) {
             let (_, write) = self.queue.pop_front().expect("there is a front");
-            self.content.take(write);
+            self.met_damage.extend(self.content.take(write));
         }
         Some(up_to)
     }
@@ -212,12 +239,16 @@ impl Disk {
         }
         self.syncing = None;
         self.fails = false;
+        self.met_damage.clear();
         Unsynced { kept: reached, lost: queued - reached }
     }
 
     /// Runs a task of the repairer on the chunk of an entry.
     pub(super) fn examine(&mut self, index: Index, task: &Task) -> Finding {
-        let Some(entry) = self.content.log.get_mut(at(index)) else { return Finding::Unknown };
+        if self.content.read(index).is_none() {
+            return Finding::Unknown;
+        }
+        let entry = &mut self.content.log[at(index)];
         let Some(chunk) = entry.chunk().filter(|chunk| chunk.digest().is_some()) else {
             return Finding::Unknown;
         };

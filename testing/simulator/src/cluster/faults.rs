@@ -35,8 +35,15 @@ impl Cluster {
         }
         self.damage_snapshot(node);
         let process = &mut self.nodes[node];
+        process.disk.content.drop_unreadable_end();
+        let had_snapshot = process.disk.content.snapshot.is_some();
         process.start(self.now, &mut self.rng);
-        let applied = process.replica.as_ref().expect("it was started").chat().last_applied();
+        let (content, replica) = (&process.disk.content, process.replica.as_ref().expect("it was started"));
+        self.coverage.add(Happening::StartWithHole, replica.has_hole().into());
+        self.coverage.add(Happening::StartWithLostEnd, (content.former_end() > content.last()).into());
+        let has_lost_snapshot = had_snapshot && content.snapshot.is_none();
+        self.coverage.add(Happening::SnapshotMetDamage, (has_lost_snapshot && replica.has_hole()).into());
+        let applied = replica.chat().last_applied();
         process.checked = 0;
         process.shown = applied;
         process.spins = 0;
@@ -49,6 +56,7 @@ impl Cluster {
         let generation = process.generation;
         process.turn_at = Some(self.now);
         self.schedule(self.now, Event::Turn { node, generation });
+        self.scrub(node, None);
         self.service_starts(node);
     }
 
@@ -193,7 +201,7 @@ impl Cluster {
 
     pub(super) fn keep_lost_disk(&mut self, node: usize) {
         let content = self.nodes[node].disk.content.clone();
-        self.lost.insert(content.id, content);
+        self.lost.push(content);
     }
 
     /// Makes the disk full, stuck, or well again.

@@ -9,12 +9,15 @@ mod client_requests;
 pub mod clients;
 pub mod disk;
 mod faults;
+mod log_faults;
+mod log_repair;
 mod machine;
 pub mod network;
 pub mod node;
 mod operations;
 mod proxy;
 pub mod reference_log;
+mod rows;
 mod services;
 mod snapshots;
 pub mod time;
@@ -23,12 +26,13 @@ mod uploads;
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap, HashMap, VecDeque};
+use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 use papo_chat::repair;
 use papo_chat::replica::{Answer, ClientRequest, Input, Message, Notice, RequestToken, Status};
-use papo_protocol::log::{ClusterId, Entry, Index, Position};
-use papo_protocol::voters::{DiskId, ServerId, ServerName, Voter};
+use papo_protocol::log::{ClusterId, Entry, Findings, Index, Position};
+use papo_protocol::voters::{ServerId, ServerName, Voter};
 use papo_protocol::{Availability, ConversationName, Delivery, Role};
 
 use crate::checks::{p7_availability, require};
@@ -86,6 +90,18 @@ enum Event {
         generation: u64,
         read: u64,
         entries: Vec<Arc<Entry>>,
+    },
+    LogExamined {
+        node: usize,
+        generation: u64,
+        read: u64,
+        found: Findings,
+    },
+    /// The slow check has read these entries, or its pause is over.
+    Scrubs {
+        node: usize,
+        generation: u64,
+        read: Option<RangeInclusive<Index>>,
     },
     Asked {
         node: usize,
@@ -200,8 +216,8 @@ pub struct Cluster {
     pub announced: Vec<(Time, usize, Availability)>,
     /// The changes of the voters that coordinators have appended.
     changes: Vec<Change>,
-    /// The contents of lost disks.
-    lost: BTreeMap<DiskId, Content>,
+    /// The contents of lost disks, and of logs before they lost their ends.
+    lost: Vec<Content>,
     tokens: RequestToken,
     /// The number of probing writes that succeeded.
     pub proven: usize,
@@ -248,7 +264,7 @@ impl Cluster {
             notices: Vec::new(),
             announced: Vec::new(),
             changes: Vec::new(),
-            lost: BTreeMap::new(),
+            lost: Vec::new(),
             tokens: client_requests::FIRST,
             proven: 0,
             log_reads: 0,
@@ -393,8 +409,15 @@ impl Cluster {
             Event::LogRead { node, generation, read, entries } if self.is_current(node, generation) => {
                 self.deliver(node, Incoming::Input(Input::LogRead { read, entries }));
             }
+            Event::LogExamined { node, generation, read, found } if self.is_current(node, generation) => {
+                self.deliver(node, Incoming::Input(Input::LogExamined { read, found }));
+            }
+            Event::Scrubs { node, generation, read } if self.is_current(node, generation) => {
+                self.scrub(node, read)
+            }
             Event::Turn { .. } | Event::Wakes { .. } | Event::Synced { .. } => {}
-            Event::LogRead { .. } | Event::Dies { .. } => {}
+            Event::LogRead { .. } | Event::LogExamined { .. } | Event::Scrubs { .. } | Event::Dies { .. } => {
+            }
             Event::Answered { node, token, answer, applied, shown } => {
                 let told = ClientAnswer { answer, at: self.now, by: node, applied, shown };
                 self.answered(token, told);
@@ -461,6 +484,9 @@ impl Cluster {
                 disk.content.log.len(),
                 disk.content.vote
             );
+            if !disk.content.is_whole() {
+                text += &format!("{:?} {:?} ", disk.content.bad_rows, disk.content.record);
+            }
             if node.replica.is_none() {
                 text += "down\n";
                 continue;

@@ -1,11 +1,13 @@
 //! One simulated servidor: its process, its disk, its clocks.
 
+use std::cell::Cell;
+
 use papo_chat::replica::{
-    ClientRequest, Input, Recovery, Replica, RequestLimits, RequestToken, Settings, Timing,
+    ClientRequest, Input, Recovery, Replica, RequestLimits, RequestToken, Scrub, Settings, Timing,
 };
 use papo_chat::{ViewUpdate, repair, views};
 use papo_fuzz::MemoryRows;
-use papo_protocol::clock::Now;
+use papo_protocol::clock::{Instant, Now};
 use papo_protocol::log::{Entry, Index};
 use papo_protocol::voters::ServerName;
 use papo_protocol::{Availability, CLUSTER_VERSION};
@@ -119,6 +121,10 @@ pub struct Node {
     pub(super) views: Vec<ViewUpdate>,
     /// The lists that are derived from those updates.
     pub(super) rows: MemoryRows,
+    /// The slow check of its log.
+    pub(super) scrub: Scrub,
+    /// The first damaged entry that the running read of a client has met.
+    pub(super) met_damage: Cell<Option<Index>>,
     /// How many writes may wait at the servidor, and how many reads.
     pub limit: usize,
 }
@@ -157,6 +163,8 @@ impl Node {
             shown: 0,
             views: Vec::new(),
             rows: MemoryRows::default(),
+            scrub: Scrub::new(Instant::ZERO, 0),
+            met_damage: Cell::new(None),
             limit: RequestLimits::default().writes,
         }
     }
@@ -180,32 +188,40 @@ impl Node {
             limits: RequestLimits { writes: self.limit, reads: self.limit },
         };
         self.disk.content.log.iter().for_each(|entry| self.check_readable(entry));
-        let hard_state = self.disk.content.hard_state();
-        let [mut whole, mut recovery] = [(); 2].map(|()| Recovery::new(settings.clone(), hard_state.clone()));
-        let skipped = self.disk.content.restore_snapshot(&mut recovery);
+        let content = &mut self.disk.content;
+        let [mut whole, mut recovery] = [(); 2].map(|()| {
+            Recovery::new(settings.clone(), content.hard_state())
+                .remembering(content.record.clone(), content.cluster)
+        });
+        let skipped = content.restore_snapshot(&mut recovery);
         // The real views are on the disk as well, and a starting servidor adds what they lack in the same way.
-        let replayed = self.disk.content.log.iter().filter_map(|entry| whole.replay(entry.clone()));
-        let replayed: Vec<_> = replayed.collect();
-        for entry in self.disk.content.log.iter().filter(|entry| skipped > 0 && entry.index > skipped) {
+        let readable =
+            content.log.iter().filter(|entry| entry.index <= skipped || content.read(entry.index).is_some());
+        let replayed: Vec<_> = readable.clone().filter_map(|entry| whole.replay(entry.clone())).collect();
+        for entry in readable.filter(|entry| skipped > 0 && entry.index > skipped) {
             recovery.replay(entry.clone());
         }
+        let end = content.last();
         (self.views, self.rows) = Default::default();
         for applied in replayed {
             // The crash may have happened after an entry was stored that erases a text, and before the text was erased.
-            applied
-                .erasures()
-                .filter(|_| applied.index > skipped)
-                .for_each(|erased| self.disk.content.erase(erased));
+            let erasures = applied.erasures().filter(|_| applied.index > skipped);
+            let damaged = erasures.filter_map(|erased| self.disk.content.erase(erased));
+            self.inbox.extend(damaged.map(|index| Incoming::Input(Input::Damaged(index..=index))));
             self.index(applied.view_update);
         }
         let now = self.clocks.read(now);
-        let [whole, restored] =
-            [whole, recovery].map(|it| it.supporting_at_most(self.supported_version).finish(now));
+        let [whole, restored] = [whole, recovery].map(|it| {
+            let mut recovery = it.supporting_at_most(self.supported_version);
+            recovery.end_at(end);
+            recovery.finish(now)
+        });
         assert!(
             skipped == 0 || restored.chat() == whole.chat(),
             "the snapshot of {} gives another state",
             self.name
         );
+        self.scrub = Scrub::new(now.instant, self.disk.content.scrubbed);
         self.replica = Some(if skipped > 0 { restored } else { whole });
         self.availability = Availability::Unavailable;
         self.inbox.extend(self.rank.map(|rank| Incoming::Input(Input::Rank(rank))));

@@ -9,7 +9,7 @@ use papo_fuzz::Orphans;
 use papo_protocol::clock::{Lamport, WallTime};
 use papo_protocol::log::{Entry, Epoch, ErasableData, Index, Name, NameKind, NameRef, Payload, RequestId};
 use papo_protocol::operation::{DeleteAccount, DeleteChannel, Field, RenameChannel};
-use papo_protocol::voters::{ServerId, VoterHistory, VoterSet};
+use papo_protocol::voters::{ServerId, Voter, VoterHistory, VoterSet};
 use papo_protocol::wire::names;
 use papo_protocol::{ConversationName, Delivery, HistoryDigest, Operation, Outcome, Record, RequestKey};
 
@@ -27,6 +27,7 @@ use crate::checks::p10_refusal::Refusals;
 use crate::checks::p12_erased::Erased;
 use crate::checks::p14_noticed::Noticed;
 use crate::checks::p17_mended::BadCopies;
+use crate::checks::p18_whole::DamageHistory;
 use crate::checks::retention::Ages;
 use crate::checks::scheduled::Scheduled;
 use crate::checks::{broken, p11_growth, p13_private, require};
@@ -56,6 +57,8 @@ pub struct ReferenceLog {
     pub true_time: TrueTime,
     /// The copies of chunks that faults have taken.
     pub bad_copies: BadCopies,
+    /// The copies of entries that faults have taken.
+    pub damage: DamageHistory,
     /// What must be marked as unread.
     pub noticed: Noticed,
     /// The messages that are to be sent later.
@@ -237,6 +240,11 @@ impl ReferenceLog {
         self.voter_history.current()
     }
 
+    /// Whether these were the voters at some time.
+    pub(crate) fn has_had_voters(&self, voters: &[Voter]) -> bool {
+        (1..=self.last()).any(|index| self.voter_history.at(index).voters() == voters)
+    }
+
     /// Records that a servidor coordinates an epoch.
     pub fn coordinates(&mut self, epoch: Epoch, by: &ServerId) {
         require(self.agreement.coordinates(epoch, by));
@@ -275,6 +283,10 @@ impl ReferenceLog {
     /// or its answer.
     pub fn check_erased(&self, who: &str, applied: Index, holds: impl Fn(ErasableData) -> bool) {
         require(self.erased.is_gone(who, applied, holds));
+    }
+
+    pub(super) fn is_erased(&self, what: ErasableData) -> bool {
+        self.erased.has(what)
     }
 
     /// Whether this is the text that the entry `index` was written with.

@@ -6,7 +6,6 @@ use papo_protocol::log::{Entry, Index};
 
 use super::Cluster;
 use super::disk::Content;
-use crate::checks::p3_convergence::at;
 use crate::coverage::Happening;
 
 /// A snapshot is taken after this many entries.
@@ -16,7 +15,7 @@ const LONG_LOG: Index = 2000;
 
 impl SnapshotSource for Content {
     fn entry(&self, index: Index) -> Option<Entry> {
-        self.log.get(at(index)).map(|entry| Entry::clone(entry))
+        self.read(index).map(|entry| Entry::clone(entry))
     }
 
     fn block(&self, name: &str) -> Option<Vec<u8>> {

@@ -195,11 +195,18 @@ impl Cluster {
                     entries.iter().for_each(|entry| self.nodes[node].check_readable(entry));
                     self.suspect(node, entries);
                 }
+                if let DiskWrite::Repair(entries) = &write {
+                    self.suspect(node, entries);
+                }
+                if let DiskWrite::NoteDamage(record) = &write {
+                    self.reference_log.damage.name(&record.lost_texts);
+                }
                 self.notice_cut(node, &write);
                 self.check_change(node, &write);
                 self.nodes[node].disk.push(id, write);
             }
             Output::ReadLog { read, from, count } => self.read_log(node, read, from, count),
+            Output::ExamineLog { read, range } => self.examine_log(node, read, range),
             Output::Answer { token, answer } => {
                 if self.answers_request(node, token, answer) {
                     return;
@@ -263,6 +270,7 @@ impl Cluster {
             Notice::HistoryDiffers(..) => {
                 panic!("{node} finds another history, and no disk was restored: {notice:?}")
             }
+            Notice::TextLost(index) | Notice::EntryLost(index) => self.check_lost_entry(node, *index),
             Notice::RivalCoordinator(rival, epoch) => self.reference_log.coordinates(*epoch, &rival.clone()),
             _ => {}
         }
@@ -283,6 +291,9 @@ impl Cluster {
             Notice::SteppedDown(StepDownReason::HigherEpoch) => Happening::HigherEpoch,
             Notice::SteppedDown(StepDownReason::NoMajority) => Happening::NoMajority,
             Notice::SteppedDown(StepDownReason::Disk) => Happening::DiskStepDown,
+            Notice::Mended { .. } => Happening::EntryMended,
+            Notice::TextLost(_) => Happening::TextLost,
+            Notice::EntryLost(_) => Happening::EntryLost,
             Notice::Follows(..) if std::mem::take(&mut self.nodes[node].returns) => Happening::Rejoin,
             _ => return,
         };
@@ -334,10 +345,12 @@ impl Cluster {
 
     fn read_log(&mut self, node: usize, read: u64, from: u64, count: usize) {
         let process = &self.nodes[node];
-        let generation = process.generation;
-        let from = usize::try_from(from - 1).expect("logs are short");
+        let (generation, content) = (process.generation, &process.disk.content);
         // This may include entries that are still being written, as with a real disk.
-        let entries: Vec<_> = process.disk.content.log.iter().skip(from).take(count).cloned().collect();
+        let entries: Vec<_> = (from..).take(count).map_while(|index| content.read(index)).cloned().collect();
+        if entries.is_empty() && from <= content.last_index() {
+            self.report_damage(node, from..=from, Happening::ReadBackMetDamage);
+        }
         self.log_reads += 1;
         self.coverage.count(Happening::ReadBack);
         let at = self.now + self.rng.u64(100 * US..2 * MS);
@@ -373,6 +386,9 @@ impl Cluster {
         if let Some(up_to) = self.nodes[node].disk.finish() {
             if self.nodes[node].dies_at == Some(Point::AfterSync) {
                 return self.die(node, Point::AfterSync);
+            }
+            for index in std::mem::take(&mut self.nodes[node].disk.met_damage) {
+                self.report_damage(node, index..=index, Happening::ErasureMetDamage);
             }
             self.deliver(node, Incoming::Input(Input::Durable(up_to)));
             self.check_erased(node);
@@ -489,7 +505,7 @@ impl Cluster {
         let status = self.status(by);
         assert!(status.applied <= status.commit && status.commit <= status.last, "applied <= commit <= last");
         let stored = |voter: &&Voter| {
-            let disks = self.nodes.iter().map(|node| &node.disk.content).chain(self.lost.values());
+            let disks = self.nodes.iter().map(|node| &node.disk.content).chain(&self.lost);
             disks
                 .filter(|content| content.id == voter.id.disk)
                 .any(|content| content.holds(entry, &self.reference_log.bad_copies))
@@ -526,7 +542,8 @@ impl Cluster {
     /// Checks that everything a servidor says it has stored is on its disk, and that it follows no coordinator of an epoch older than its vote.
     fn check_words(&self, node: usize, message: &Message) {
         let content = &self.nodes[node].disk.content;
-        let last = content.log.last().map(|entry| entry.position()).unwrap_or_default();
+        // A vote tells the end that was lost.
+        let last = if matches!(message, Message::Ack(_)) { content.last() } else { content.former_end() };
         let stored = Stored { vote: &content.vote, last };
         require(Agreement::says(&self.nodes[node].name, message, stored));
     }

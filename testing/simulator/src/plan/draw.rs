@@ -1,6 +1,9 @@
 //! Creates plans from seeds.
 
-use super::{ClientPlan, Fault, NetworkPlan, Plan, Planned, Point, ServicesPlan, ServidorPlan, Whom};
+use super::{
+    ClientPlan, Fault, LogDamage, LogFault, NetworkPlan, Plan, Planned, Point, ServicesPlan, ServidorPlan,
+    Victims, Whom,
+};
 
 const MS: u64 = 1_000;
 const S: u64 = 1_000_000;
@@ -14,6 +17,8 @@ const FILES: u64 = 0xF11E_5000;
 const DEPARTURES: u64 = 0xDE9A_0000;
 /// Mixed into the seed for the faults of one machine, for the same reason.
 const ONE_MACHINE: u64 = 0x1AAC_0000;
+/// Mixed into the seed for damage to logs, for the same reason.
+const LOG_DAMAGE: u64 = 0xDA3A_6E00;
 /// Jumps of a clock that all servidores share, in hours.
 const SHARED_JUMPS: [i64; 6] = [3, 5 * 24, 365 * 24, 365 * 24, -3, -365 * 24];
 /// Errors of a wrong clock, in milliseconds: about 76 years ahead, and about 32 years behind.
@@ -49,6 +54,7 @@ pub(super) fn plan(seed: u64) -> Plan {
     .with_floods(&mut fastrand::Rng::with_seed(seed ^ FLOODS))
     .with_cuts(&mut fastrand::Rng::with_seed(seed ^ CUTS))
     .on_one_machine(&mut fastrand::Rng::with_seed(seed ^ ONE_MACHINE))
+    .with_log_damage(&mut fastrand::Rng::with_seed(seed ^ LOG_DAMAGE))
 }
 
 impl Plan {
@@ -117,6 +123,46 @@ impl Plan {
             let restarts = rng.u8(..4) == 0;
             let faults = if restarts { vec![Fault::CrashAll, fault, Fault::StartAll] } else { vec![fault] };
             self.faults.extend(faults.into_iter().map(|fault| Planned { at, fault }));
+        }
+        self.faults.sort_by_key(|planned| planned.at);
+        self
+    }
+
+    /// In one plan of three, logs are damaged: while their servidores run, while they are stopped, and during elections.
+    fn with_log_damage(mut self, rng: &mut fastrand::Rng) -> Self {
+        if rng.u8(..3) > 0 {
+            return self;
+        }
+        // With fewer other faults, the chat more often has something to lose.
+        if rng.bool() {
+            self.faults.retain(|_| rng.u8(..3) == 0);
+        }
+        self.chaos += S;
+        let (count, may_destroy) = (self.servidores.len(), rng.u8(..6) == 0);
+        for _ in 0..rng.usize(2..9) {
+            let at = rng.u64(S..self.chaos);
+            let (whom, later) = (whom(rng, count), at + some_time(rng));
+            let victims = [Victims::One(whom), Victims::AllAlike, Victims::AllApart][rng.usize(..3)];
+            let damage = log_damage(rng);
+            let fault = match rng.u8(..16) {
+                0 => Fault::LoseText,
+                1 => Fault::LoseNote(whom, rng.u64(1..20)),
+                _ => Fault::DamageLogs(LogFault { victims, damage, may_destroy }),
+            };
+            let mut faults = match rng.u8(..5) {
+                0 | 1 => vec![(at, fault)],
+                2 => vec![(at, Fault::CrashAll), (at, fault), (at, Fault::StartAll)],
+                3 => vec![(at, Fault::Crash(whom, point(rng))), (at, fault)],
+                _ => vec![
+                    (at - rng.u64(..700 * MS), Fault::Crash(Whom::Coordinator(0), Point::AtOnce)),
+                    (at, fault),
+                ],
+            };
+            faults.push((later, Fault::StartAll));
+            faults.extend(
+                (damage == LogDamage::Wal).then(|| (at.saturating_sub(some_time(rng)), Fault::Checkpoint)),
+            );
+            self.faults.extend(faults.into_iter().map(|(at, fault)| Planned { at, fault }));
         }
         self.faults.sort_by_key(|planned| planned.at);
         self
@@ -239,6 +285,16 @@ fn fault(rng: &mut fastrand::Rng, count: usize) -> Fault {
         31 => Fault::Restore(whom),
         32 => Fault::Jump(whom, rng.i64(-100_000..100_000)),
         _ => Fault::Drift(whom, rng.i64(-400..400)),
+    }
+}
+
+fn log_damage(rng: &mut fastrand::Rng) -> LogDamage {
+    match rng.u8(..9) {
+        0 | 1 => LogDamage::Texts(rng.u64(1..12)),
+        2..5 => LogDamage::Entries(rng.u64(1..6)),
+        5 | 6 => LogDamage::Page(rng.u64(2..40)),
+        7 => LogDamage::End([2, 10, 200][rng.usize(..3)]),
+        _ => LogDamage::Wal,
     }
 }
 

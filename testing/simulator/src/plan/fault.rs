@@ -81,7 +81,7 @@ pub enum Fault {
     DisksWell,
     /// The next sync fails.
     FailSync(Whom),
-    /// Flips a bit. The next start refuses the disk, and the operator replaces it.
+    /// Flips a bit, so that SQLite cannot open the log. The next start refuses the disk, and the operator replaces it.
     FlipBit(Whom),
     /// Replaces the disk with an empty one.
     LoseDisk(Whom),
@@ -117,4 +117,49 @@ pub enum Fault {
     HarmSameFiles,
     /// Removes or damages different chunks on each disk.
     HarmDifferentFiles,
+    /// Damages one log, or all.
+    DamageLogs(LogFault),
+    /// Damages the text of one message on every disk.
+    LoseText,
+    /// Cuts this many entries off a log, and loses the note that tells its end and its vote.
+    LoseNote(Whom, u64),
+    /// Moves all that is durable out of the WALs.
+    Checkpoint,
+}
+
+/// Damage to logs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LogFault {
+    /// Whose logs it strikes.
+    pub victims: Victims,
+    /// What it does to each.
+    pub damage: LogDamage,
+    /// Whether it strikes even a log without which the voters cannot repair everything.
+    pub may_destroy: bool,
+}
+
+/// The logs that a fault strikes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Victims {
+    /// One servidor's.
+    One(Whom),
+    /// All, in the same places.
+    AllAlike,
+    /// All, in different places.
+    AllApart,
+}
+
+/// What happens to a log.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum LogDamage {
+    /// The texts of up to this many entries are damaged.
+    Texts(u64),
+    /// Up to this many entries become unreadable.
+    Entries(u64),
+    /// This many consecutive entries become unreadable, and the first repair may fail.
+    Page(u64),
+    /// The process is killed, and up to this many entries are cut off.
+    End(u64),
+    /// The process is killed, and all writes since the last [`Fault::Checkpoint`] are lost.
+    Wal,
 }

@@ -8,7 +8,7 @@ mod fault;
 
 use serde::{Deserialize, Serialize};
 
-pub use fault::{Fault, Planned, Point, Whom};
+pub use fault::{Fault, LogDamage, LogFault, Planned, Point, Victims, Whom};
 
 use crate::cluster::time::Time;
 
@@ -123,5 +123,12 @@ impl Plan {
     /// Returns the plan of this seed.
     pub fn drawn(seed: u64) -> Self {
         draw::plan(seed)
+    }
+
+    /// Whether any of its faults damages entries of a log.
+    pub fn damages_logs(&self) -> bool {
+        self.faults.iter().any(|planned| {
+            matches!(planned.fault, Fault::DamageLogs(_) | Fault::LoseText | Fault::LoseNote(..))
+        })
     }
 }

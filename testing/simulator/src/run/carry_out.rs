@@ -65,7 +65,7 @@ impl Run {
             }
             Fault::FlipBit(whom) => self.lose(whom, |run, node| {
                 run.cluster.coverage.count(Happening::BitFlipped);
-                // The process reads the damaged page, and ends.
+                // The process reads the first page, and ends.
                 run.cluster.nodes[node].disk.damaged = true;
                 run.down(node);
             }),
@@ -107,14 +107,21 @@ impl Run {
             Fault::ClockStep(hours) => self.cluster.step_all_clocks(hours * HOUR),
             Fault::HarmSameFiles => self.cluster.harm_files(true),
             Fault::HarmDifferentFiles => self.cluster.harm_files(false),
+            Fault::DamageLogs(fault) => self.damage_logs(fault),
+            Fault::LoseText => self.cluster.lose_text(),
+            Fault::LoseNote(whom, entries) => self.lose(whom, |run, node| {
+                run.down(node);
+                run.cluster.lose_note(node, entries);
+            }),
+            Fault::Checkpoint => self.cluster.checkpoint_logs(),
         }
     }
 
-    fn count(&self) -> usize {
+    pub(super) fn count(&self) -> usize {
         self.cluster.nodes.len()
     }
 
-    fn number(&self, whom: Whom) -> usize {
+    pub(super) fn number(&self, whom: Whom) -> usize {
         match whom {
             Whom::Coordinator(otherwise) => self.cluster.coordinator().unwrap_or(otherwise),
             Whom::Servidor(number) => number,
@@ -179,7 +186,7 @@ impl Run {
     /// and also among the voters that remain if some are about to leave.
     fn lose(&mut self, whom: Whom, act: impl FnOnce(&mut Self, usize)) {
         let node = self.number(whom);
-        if self.may_lose(node) {
+        if self.may_lose(node) && (!self.has_damage() || self.survives(node, None)) {
             self.last_loss = Some(self.cluster.now);
             act(self, node);
         }

@@ -38,12 +38,16 @@ impl Run {
         well
     }
 
-    /// Whether the healthy servidores can serve at once: no disk has to be replaced before they are a majority, and no change of
-    /// the voters is in progress.
+    /// Whether the healthy servidores can serve at once: no disk has to be replaced before they are a majority, no log has to be
+    /// repaired, and no change of the voters is in progress.
     pub(super) fn is_intact(&self, well: &[usize]) -> bool {
         let voters = self.cluster.reference_log.voter_set().voters();
         let agreed = self.lists().iter().all(|list| list == voters);
-        !voters.is_empty() && agreed && self.changing().is_empty() && self.is_majority(well, voters)
+        !voters.is_empty()
+            && agreed
+            && !self.has_damage()
+            && self.changing().is_empty()
+            && self.is_majority(well, voters)
     }
 
     /// Whether any servidor outside this list is broken.

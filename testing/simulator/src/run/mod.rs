@@ -2,6 +2,7 @@
 //! all must agree.
 
 mod carry_out;
+mod damage;
 mod majority;
 mod verdict;
 
@@ -93,18 +94,16 @@ impl Run {
         self.chaos();
         self.cluster.set_clock_error(0);
         let well = self.heal_a_majority();
-        let intact = self.is_intact(&well);
-        let took = self.goes_on("a majority is well", if intact { SPLIT } else { RECOVERY });
-        if intact {
-            let promised = took <= PROMISED;
-            self.cluster.coverage.count(if promised { Happening::ServedSoon } else { Happening::ServedLate });
-        }
-        if self.is_broken_beyond(&well) && self.cluster.proven > 0 {
-            self.cluster.coverage.count(Happening::MinorityBroken);
+        if !self.has_damage() || self.can_repair_each_other(&well) {
+            self.majority_goes_on(&well);
         }
         self.heal_all();
         let all: Vec<usize> = (0..self.cluster.nodes.len()).collect();
         let intact = self.is_intact(&all);
+        if !self.logs_are_repaired() {
+            self.cluster.reference_log.check_end();
+            return self.cluster.coverage;
+        }
         self.goes_on("all are well", if intact { PROMISED } else { RECOVERY });
         let what = "every client has its answer, and all servidores have applied the same log";
         self.cluster.until(what, RECOVERY, |cluster| cluster.clients_are_done() && cluster.is_settled());
@@ -125,11 +124,26 @@ impl Run {
         }
         self.everything_is_shown();
         (0..self.cluster.nodes.len()).for_each(|node| self.cluster.check_erased(node));
+        if !self.cluster.reference_log.damage.is_empty() {
+            (0..self.cluster.nodes.len()).for_each(|node| self.cluster.check_texts(node));
+        }
         self.cluster.reference_log.check_end();
         if !self.plan.one_machine {
             self.check_times();
         }
         self.cluster.coverage
+    }
+
+    fn majority_goes_on(&mut self, well: &[usize]) {
+        let intact = self.is_intact(well);
+        let took = self.goes_on("a majority is well", if intact { SPLIT } else { RECOVERY });
+        if intact {
+            let promised = took <= PROMISED;
+            self.cluster.coverage.count(if promised { Happening::ServedSoon } else { Happening::ServedLate });
+        }
+        if self.is_broken_beyond(well) && self.cluster.proven > 0 {
+            self.cluster.coverage.count(Happening::MinorityBroken);
+        }
     }
 
     /// Sends fresh requests from everybody. A client that has nothing else to do must have its answers within `limit`, and

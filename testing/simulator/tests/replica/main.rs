@@ -6,6 +6,7 @@
 mod chaos;
 mod clocks;
 mod commits;
+mod damaged_logs;
 mod disks;
 mod elections;
 mod files;

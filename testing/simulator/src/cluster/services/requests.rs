@@ -192,6 +192,9 @@ impl Cluster {
         let (done, found) = mpsc::channel();
         lookup.run(&self.nodes[node], move |read| done.send(read).expect("it is waited for"));
         let found = found.recv().expect("it is found at once");
+        if let Some(index) = self.nodes[node].met_damage.take() {
+            self.report_damage(node, index..=index, Happening::ClientMetDamage);
+        }
         self.deliver(node, Incoming::Done(JobDone::Read(found)));
     }
 
@@ -287,7 +290,7 @@ impl Views for Node {
         }
         let first = entries.first().map_or(to, |entry| entry.index);
         let previous = all.iter().rev().find(|entry| entry.index < first).map_or(0, |entry| entry.index);
-        reply(Ok(TimelinePage { entries, previous, more, applied: self.shown }));
+        reply(self.unless_damaged(TimelinePage { entries, previous, more, applied: self.shown }));
     }
 
     fn since(&self, query: SinceQuery, reply: impl FnOnce(Result<Since, ReadError>) + Send + 'static) {
@@ -299,13 +302,13 @@ impl Views for Node {
             update.index > since && update.timelines.iter().any(|one| timelines.contains(one))
         };
         let (entries, more, up_to) = self.limited(is_wanted, limit);
-        reply(Ok(Since { entries, restored: None, up_to, more }));
+        reply(self.unless_damaged(Since { entries, restored: None, up_to, more }));
     }
 
     fn records(&self, query: RecordsQuery, reply: impl FnOnce(Result<Records, ReadError>) + Send + 'static) {
         let (entries, more, up_to) = self.limited(|update| update.index > query.after, query.limit);
         let supplements = Supplements::read(self, &entries);
-        reply(Ok(Records { entries, supplements, up_to, more, applied: self.shown }));
+        reply(self.unless_damaged(Records { entries, supplements, up_to, more, applied: self.shown }));
     }
 
     fn tables<T>(
@@ -316,7 +319,7 @@ impl Views for Node {
         if self.disk.health == Health::Full {
             return reply(Err(ReadError::Full));
         }
-        reply(Ok(read(self)));
+        reply(self.unless_damaged(read(self)));
     }
 }
 
@@ -340,12 +343,22 @@ impl Tables for Node {
     /// Leaves out what was erased, even if it is still on the disk.
     fn entry(&self, index: Index) -> Option<Entry> {
         let mut entry = Entry::clone(self.disk.content.log.get(at(index)).filter(|_| index <= self.shown)?);
+        if self.disk.content.read(index).is_none() {
+            self.met_damage.set(self.met_damage.get().or(Some(index)));
+        }
         self.views.iter().flat_map(|update| &update.erases).for_each(|what| entry.erase(*what));
         Some(entry)
     }
 }
 
 impl Node {
+    /// Returns what a read has found, unless it has met a damaged entry.
+    fn unless_damaged<T>(&self, found: T) -> Result<T, ReadError> {
+        let error =
+            |index| ReadError::DamagedEntry { path: "log.db".into(), index, detail: "a fault".to_owned() };
+        self.met_damage.get().map_or(Ok(found), |index| Err(error(index)))
+    }
+
     /// Returns the first wanted entries, whether there are more, and the index up to which the list is complete.
     fn limited(&self, wanted: impl Fn(&ViewUpdate) -> bool, limit: usize) -> (Vec<Entry>, bool, Index) {
         let mut entries = self.entries(wanted);
