@@ -28,6 +28,7 @@ pub(super) struct Candidate<S: StateMachine> {
     /// The servidores that have voted for another candidate in this epoch, or in a later one.
     refusals: BTreeSet<ServerId>,
     own_vote_is_durable: bool,
+    has_asked_again: bool,
     /// The voter with the most up-to-date log, while that log is being copied.
     log_source: Option<LogSource>,
     /// Whether this servidor has already deferred once. It then copies as much as its memory holds.
@@ -59,6 +60,7 @@ impl<S: StateMachine> Candidate<S> {
             votes: BTreeMap::new(),
             refusals: BTreeSet::new(),
             own_vote_is_durable: false,
+            has_asked_again: false,
             log_source: None,
             has_deferred,
             until: now.instant + shared.settings.timing.candidacy_timeout,
@@ -79,6 +81,7 @@ impl<S: StateMachine> Candidate<S> {
         }
         if now.instant >= self.ask_again {
             self.ask_again = now.instant + shared.settings.timing.retry;
+            self.has_asked_again = true;
             self.request_votes(shared);
             return self.try_become_coordinator(shared, now);
         }
@@ -154,6 +157,23 @@ impl<S: StateMachine> Candidate<S> {
         shared.voter_set().majority(|id| *id == shared.me && counts_itself || self.votes.contains_key(id))
     }
 
+    /// Whether the missing votes may only come once this candidate has copied a voter's log. A servidor that [owes](super::holes) an
+    /// end votes for no shorter log, and the voter that has that end does not campaign while it hears this candidate.
+    fn is_held_back_by_its_log(&self, shared: &SharedState<S>, now: Now) -> bool {
+        let (own, best) = (shared.log.last(), self.votes.values().map(|vote| vote.last).max());
+        let waits = |id: &ServerId| {
+            let peer = shared
+                .peers
+                .get(id)
+                .filter(|it| it.heard_within(now.instant, shared.settings.timing.alive_within()));
+            let last = peer.and_then(|peer| peer.hello.as_ref()).map(|hello| hello.last);
+            last > Some(own) && last <= best && !self.refusals.contains(id)
+        };
+        self.has_asked_again
+            && best > Some(own)
+            && shared.voter_set().majority(|id| *id == shared.me || self.votes.contains_key(id) || waits(id))
+    }
+
     fn abandon_candidacy(&self, shared: &mut SharedState<S>, now: Now) -> RoleChange<S> {
         let election_due_at = now.instant + shared.random_backoff();
         become_follower(shared, now, election_due_at, self.has_deferred)
@@ -162,7 +182,9 @@ impl<S: StateMachine> Candidate<S> {
     /// Takes the next step that is possible. The candidate needs a majority of votes, then the most
     /// up-to-date log, and all of it on its own disk.
     pub(super) fn try_become_coordinator(&mut self, shared: &mut SharedState<S>, now: Now) -> RoleChange<S> {
-        if !self.own_vote_is_durable || !self.has_majority(shared) {
+        if !self.own_vote_is_durable
+            || !self.has_majority(shared) && !self.is_held_back_by_its_log(shared, now)
+        {
             return Continue(());
         }
         // `has_majority` counts the voters that the log in memory defines. If the copied log defines others,
