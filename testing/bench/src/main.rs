@@ -19,7 +19,7 @@
 //! | `moving_out` | the time and memory of exports for Slack's importers and for browsers |
 //! | `tool`, `archiver` | commands of `papo`, with their time and memory |
 //! | `files` | uploads, compared with the disk; messages and memory meanwhile |
-//! | `checking` | what checking files costs writers |
+//! | `checking` | what checking files and the log costs writers |
 //! | `bots` | what bots in Socket Mode cost writers |
 //! | `keywords` | what the keywords of 1000 people cost writers |
 //! | `company` | the busiest minutes of 10,000 people, and the loss of a gateway |
@@ -172,7 +172,10 @@ fn measure(bench: &Bench) -> Result<Report, Failure> {
         report.files = Some(files::measure(bench)?);
     }
     if all || only.only_checking {
-        report.checking = Some(checking::measure(bench)?);
+        report.checking = Some(checking::measure_files(bench)?);
+    }
+    if all || only.only_log_check {
+        report.log_check = Some(checking::measure_log(bench)?);
     }
     if all || only.only_outages {
         report.outages = outage::measure(bench)?;

@@ -62,6 +62,7 @@ pub(crate) struct Report {
     pub(crate) catch_up: Option<CatchUp>,
     pub(crate) files: Option<Files>,
     pub(crate) checking: Option<Checking>,
+    pub(crate) log_check: Option<Checking>,
     pub(crate) keywords: Option<Keywords>,
     pub(crate) storage: Option<Storage>,
     pub(crate) starts: Option<Starts>,
@@ -173,7 +174,7 @@ impl fmt::Display for Report {
         if let Some(files) = &self.files {
             write!(f, "{files}")?;
         }
-        self.checking.iter().try_for_each(|checking| write!(f, "{checking}"))?;
+        self.checking.iter().chain(&self.log_check).try_for_each(|checking| write!(f, "{checking}"))?;
         self.keywords.iter().try_for_each(|keywords| write!(f, "{keywords}"))?;
         per_service(f, "memory", "MiB", self.memory.as_ref())?;
         per_service(f, "idle", "% of a core", self.idle.as_ref())?;

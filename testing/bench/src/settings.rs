@@ -110,6 +110,9 @@ pub(crate) struct Parts {
     /// Measure only the most --clients while a file of --file-size is checked, compared with a chat without files
     #[arg(long)]
     pub(crate) only_checking: bool,
+    /// Measure only the most --clients while the log of the long history is checked, compared with no check
+    #[arg(long)]
+    pub(crate) only_log_check: bool,
     /// Measure only the busiest minutes of a company, and of a tenth of it
     #[arg(long)]
     pub(crate) only_company: bool,

@@ -21,7 +21,7 @@ const BETWEEN_ATTEMPTS: Duration = Duration::from_millis(20);
 pub struct User {
     asker: Asker,
     plain: PlainClient,
-    session: String,
+    pub(crate) session: String,
     /// The highest index in an answer.
     pub seen: u64,
 }
@@ -51,6 +51,12 @@ impl User {
         let reply = self.plain.settle(service, &keys);
         self.seen = self.seen.max(reply.index());
         if reply.is_ok() { Ok(reply.data) } else { Err(format!("`{service}` is refused: {}", reply.data)) }
+    }
+
+    /// Sends a request with these keys once, and does not wait for its outcome.
+    pub fn send(&mut self, service: &str, mut keys: Value) {
+        keys["session"] = self.session.as_str().into();
+        self.plain.ask(service, &keys, BETWEEN_ATTEMPTS);
     }
 
     /// Sends a request of the client library.

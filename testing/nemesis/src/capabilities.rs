@@ -46,6 +46,9 @@ impl Capabilities {
             FaultKind::Release if !self.has_previous => {
                 Some("there are no programs of a previous release: --previous DIR".to_owned())
             }
+            FaultKind::Log(_) if self.has_previous => {
+                Some("the previous release does not repair its log".to_owned())
+            }
             FaultKind::Clock(_) if !self.has_faketime => Some("libfaketime is not installed".to_owned()),
             _ => None,
         }

@@ -73,6 +73,15 @@ pub enum Fault {
         /// The seed that chooses the copies and their damage.
         seed: u64,
     },
+    /// Damages the logs of the servidores, while a damaged message is deleted. The servidores must undo it.
+    Log {
+        /// What is damaged.
+        harm: LogHarm,
+        /// What the servidores do meanwhile.
+        moment: Moment,
+        /// The seed that chooses the bits and the servidores.
+        seed: u64,
+    },
     /// Moves the wall clock of all processes.
     Clock {
         /// When it happens, and whether it is undone.
@@ -128,6 +137,32 @@ pub enum Harm {
     SomeCopies,
     /// No servidor keeps a good copy.
     AllCopies,
+}
+
+/// What a fault does to logs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum LogHarm {
+    /// Bits flip on every servidor, in texts and elsewhere. Each entry keeps a good copy.
+    Bits,
+    /// Pages become zeros on every servidor. Each entry keeps a good copy.
+    Pages,
+    /// All followers are killed, and lose the end of their log or its WAL.
+    End,
+    /// A bit flips in every copy of some texts.
+    Texts,
+}
+
+/// What servidores do while their logs are damaged.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Moment {
+    /// They run.
+    Running,
+    /// They run, and the coordinator is killed right afterwards.
+    Election,
+    /// They were killed.
+    Killed,
+    /// They were stopped with SIGTERM.
+    Stopped,
 }
 
 /// The kinds of jumps of the clock.
@@ -226,6 +261,7 @@ impl fmt::Display for Fault {
                 let when = if *restarts { "are down" } else { "run" };
                 write!(f, "{}, while the servidores {when}", FaultKind::Files(*harm))
             }
+            Self::Log { harm, moment, .. } => write!(f, "{} ({moment:?})", FaultKind::Log(*harm)),
             Self::Clock { jump, seconds, .. } => {
                 write!(f, "{}, by {:+} h", FaultKind::Clock(*jump), seconds / HOUR)
             }

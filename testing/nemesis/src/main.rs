@@ -17,8 +17,8 @@ use papo_nemesis::schedule::{Draw, Pace};
 /// Injects random faults into the real programs on this machine, and checks that every promise holds.
 ///
 /// Starts the programs in its own directory behind a network that can be broken, and lets clients talk. It kills, freezes, cuts
-/// off, slows, jams and floods processes, fills and wipes their disks, damages their files, and makes their clock jump. Then it
-/// heals everything and reads all messages back from every servidor.
+/// off, slows, jams and floods processes, fills and wipes their disks, damages their files and logs, and makes their clock jump.
+/// Then it heals everything and reads all messages back from every servidor.
 ///
 /// A run of 15 minutes or more draws every kind of fault, and the verdict is unknown if one of them was not observed. Kinds that
 /// are impossible here are listed with the verdict.

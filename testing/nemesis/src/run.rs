@@ -117,6 +117,8 @@ pub fn run(settings: &Settings) -> Result<Report, Error> {
     let seen = examination.finish(PATIENCE)?;
     let evidence = seen.judge("nemesis", Some(&fault), &Expectations::default()).evidence;
     let exports = compare_exports(cluster.reach(), &settings.folder.join("exports"));
+    // Later faults have copied disks, and put old ones back.
+    broken.extend(inject::check_logs(&cluster).err());
     cluster.note_deaths();
     broken.extend(cluster.complaints().iter().cloned());
     drop(cluster);

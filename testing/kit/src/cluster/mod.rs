@@ -20,7 +20,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use papo_protocol::wire::reply::{Answer, Reply, Role, Status};
+use papo_protocol::wire::reply::{Answer, LogHealth, Reply, Role, Status};
 use papo_protocol::wire::request::{Body, Request};
 use papo_transport::HostPort;
 use tempfile::TempDir;
@@ -234,6 +234,20 @@ impl Cluster {
             Ok(Answer::Status(status)) => Some(*status),
             _ => None,
         }
+    }
+
+    /// Returns what a servidor says of damage to its log, or `None` if it does not answer.
+    #[track_caller]
+    pub fn log_health(&self, servidor: &str) -> Option<LogHealth> {
+        Some(self.status(servidor)?.details?.log)
+    }
+
+    /// Whether a servidor answers, and knows of no damage in its log that is not repaired.
+    #[track_caller]
+    pub fn has_whole_log(&self, servidor: &str) -> bool {
+        self.log_health(servidor).is_some_and(|log| {
+            log == LogHealth { mended: log.mended, occasions: log.occasions, ..LogHealth::default() }
+        })
     }
 
     /// Waits until all running servidores agree on a coordinator, and returns its name.

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use super::{Harm, Jump, Shape};
+use super::{Harm, Jump, LogHarm, Shape};
 
 /// A kind of fault, regardless of its target, as it is counted in the coverage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -37,6 +37,8 @@ pub enum FaultKind {
     ReadOnly,
     /// Missing and damaged files.
     Files(Harm),
+    /// Damaged logs.
+    Log(LogHarm),
     /// A jump of the clock.
     Clock(Jump),
     /// A member that is dismissed and admitted again.
@@ -55,7 +57,7 @@ pub enum FaultKind {
 
 impl FaultKind {
     /// All kinds.
-    pub const ALL: [Self; 32] = [
+    pub const ALL: [Self; 36] = [
         Self::KillOne,
         Self::KillMajority,
         Self::KillAll,
@@ -79,6 +81,10 @@ impl FaultKind {
         Self::ReadOnly,
         Self::Files(Harm::SomeCopies),
         Self::Files(Harm::AllCopies),
+        Self::Log(LogHarm::Bits),
+        Self::Log(LogHarm::Pages),
+        Self::Log(LogHarm::End),
+        Self::Log(LogHarm::Texts),
         Self::Clock(Jump::Brief),
         Self::Clock(Jump::AtRestart),
         Self::Clock(Jump::Lasting),
@@ -96,6 +102,7 @@ impl FaultKind {
             (
                 Self::Cut(Shape::Alone | Shape::Ring | Shape::OneWay | Shape::Bridge)
                 | Self::Files(Harm::SomeCopies)
+                | Self::Log(LogHarm::Bits | LogHarm::Pages | LogHarm::End)
                 | Self::Growth,
                 ..=1,
             ) => Some("one servidor has no others"),
@@ -137,6 +144,10 @@ impl fmt::Display for FaultKind {
             Self::ReadOnly => "read-only disk",
             Self::Files(Harm::SomeCopies) => "files: different copies damaged on each servidor",
             Self::Files(Harm::AllCopies) => "files: the same ones lost on every servidor",
+            Self::Log(LogHarm::Bits) => "log: flipped bits on each servidor",
+            Self::Log(LogHarm::Pages) => "log: zeroed pages on each servidor",
+            Self::Log(LogHarm::End) => "log: the end lost on each follower",
+            Self::Log(LogHarm::Texts) => "log: the same texts damaged on every servidor",
             Self::Clock(Jump::Brief) => "clock: a brief jump",
             Self::Clock(Jump::AtRestart) => "clock: a brief jump across a restart of all servidores",
             Self::Clock(Jump::Lasting) => "clock: a lasting jump",
@@ -167,7 +178,7 @@ mod tests {
     #[test]
     fn three_servidores_allow_all_faults_and_two_allow_no_lost_disk() {
         assert!(FaultKind::ALL.iter().all(|kind| kind.impossible_with(3).is_none()));
-        for (servidores, left_out) in [(1, 8), (2, 4)] {
+        for (servidores, left_out) in [(1, 11), (2, 4)] {
             let count =
                 FaultKind::ALL.iter().filter(|kind| kind.impossible_with(servidores).is_some()).count();
             assert_eq!(count, left_out, "{servidores}");

@@ -6,6 +6,7 @@ mod files;
 mod flood;
 mod garbage;
 mod links;
+mod logs;
 mod members;
 mod processes;
 mod requests;
@@ -49,6 +50,7 @@ pub struct Prepared {
 pub fn prepare(cluster: &mut Cluster, fault: &Fault) -> Result<Prepared, String> {
     let begin: Begin = match fault.clone() {
         Fault::Files { harm, restarts, seed } => return files::prepare(cluster, harm, restarts, seed),
+        Fault::Log { harm, moment, seed } => return logs::prepare(cluster, harm, moment, seed),
         Fault::Clock { jump, seconds, cut } => return clocks::prepare(cluster, jump, seconds, cut),
         Fault::Kill(nodes) => Box::new(|cluster| processes::kill(cluster, nodes)),
         Fault::Stop(node) => Box::new(|cluster| processes::stop(cluster, node)),
@@ -81,6 +83,7 @@ pub fn prepare(cluster: &mut Cluster, fault: &Fault) -> Result<Prepared, String>
 }
 
 pub use disks::keep_copies;
+pub(crate) use logs::check_logs;
 pub use members::want_everybody;
 
 /// Returns `Proven` or `Unproven` with this explanation.

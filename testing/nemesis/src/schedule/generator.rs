@@ -7,7 +7,7 @@ use fastrand::Rng;
 
 use super::reserved::Reserved;
 use super::{Draw, Pace, Round, ScheduledFault};
-use crate::fault::{Fault, FaultKind, HOUR, Harm, Jump, Shape as Partition, Silence};
+use crate::fault::{Fault, FaultKind, HOUR, Harm, Jump, LogHarm, Moment, Shape as Partition, Silence};
 use crate::network::Node;
 use papo_kit::cluster::{CLIENTS, Shape};
 
@@ -159,6 +159,7 @@ impl Generator {
                 let restarts = harm == Harm::AllCopies || self.rng.bool();
                 Fault::Files { harm, restarts, seed: self.rng.u64(..) }
             }
+            FaultKind::Log(harm) => self.log(harm, reserved)?,
             FaultKind::Clock(jump) => self.clock(jump, reserved)?,
             FaultKind::Growth => self.dismissal(reserved)?,
             FaultKind::Garbage => Fault::Garbage { seed: self.rng.u64(..) },
@@ -244,6 +245,25 @@ impl Generator {
         let latency = Duration::from_millis(self.rng.u64(5..=300));
         let bytes_per_second = self.rng.bool().then(|| self.rng.u32(16..512) << 10);
         Some(Fault::Slow { ways: reserved.ways(ways)?, latency, bytes_per_second })
+    }
+
+    fn log(&mut self, harm: LogHarm, reserved: &mut Reserved) -> Option<Fault> {
+        // Nobody asks a dismissed servidor for its copy.
+        reserved.members()?;
+        let servidores = reserved.all(self.shape.servidores())?;
+        let moments: &[Moment] = match harm {
+            LogHarm::Bits | LogHarm::Pages => {
+                &[Moment::Running, Moment::Election, Moment::Killed, Moment::Stopped]
+            }
+            LogHarm::End => {
+                // A coordinator that is cut off may be outdated, and lack what the others lose.
+                reserved.ways(both(&servidores, &servidores))?;
+                &[Moment::Killed]
+            }
+            // A good copy may be left in the memory of a running servidor, or in the WAL of a killed one.
+            LogHarm::Texts => &[Moment::Stopped],
+        };
+        Some(Fault::Log { harm, moment: *self.choose(moments), seed: self.rng.u64(..) })
     }
 
     /// The load cannot log in again, and a year ends its sessions. So its clients are cut off during such a jump, and lasting

@@ -81,7 +81,7 @@ fn faults_of_a_round_do_not_overlap_and_lose_at_most_one_disk() {
                     | Fault::OldCopy { node, .. }
                     | Fault::FullDisk { node, .. }
                     | Fault::Release { node, .. } => (vec![node], vec![]),
-                    Fault::Files { .. } => (Shape::default().servidores(), vec![]),
+                    Fault::Files { .. } | Fault::Log { .. } => (Shape::default().servidores(), vec![]),
                     Fault::Clock { cut, .. } => (Shape::default().servidores(), cut),
                     Fault::Cut { ways, .. } | Fault::Slow { ways, .. } => (vec![], ways),
                     Fault::Jam { to, from } => {

@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use papo_chat::replica::Hello;
 use papo_kit::cluster::{Cluster, Process, ProcessExit, Shape, free_port, local};
-use papo_kit::{PlainClient, until};
+use papo_kit::{FixedPage, LogFile, PlainClient, until};
 use papo_protocol::log::Position;
 use papo_protocol::voters::{DiskId, ServerId};
 use papo_protocol::wire::reply::Role;
@@ -138,7 +138,7 @@ fn a_servidor_of_a_release_that_is_too_old_is_named_and_does_no_harm() {
 }
 
 #[test]
-fn a_damaged_database_is_refused_and_unchanged() {
+fn a_log_is_repaired_unless_its_first_page_is_destroyed() {
     let mut cluster = Cluster::start();
     let mut asker = PlainClient::new(cluster.port("broker-1"));
     for n in 0..50 {
@@ -149,15 +149,18 @@ fn a_damaged_database_is_refused_and_unchanged() {
     cluster.process(&victim).terminate();
     let log = cluster.data(&victim).join("log.db");
     flip_bits(&log);
+    cluster.process(&victim).start();
+    cluster.assert_alike();
+    until("it has repaired its log", LIMIT, || cluster.has_whole_log(&victim).then_some(()));
+
+    cluster.process(&victim).terminate();
+    LogFile::open(&cluster.data(&victim)).and_then(|log| log.zero(FixedPage::Header)).expect("it is ours");
     let damaged = fs::read(&log).expect("it can be read");
     cluster.process(&victim).start();
-    until("it refuses the damaged database", LIMIT, || {
-        cluster.log_tail(&victim, 30).contains("log.db").then_some(())
-    });
     let ended = until("it ends", LIMIT, || cluster.process(&victim).ended());
     assert_eq!(ended, ProcessExit::Exited(74), "what is wrong with the disk has its own exit code");
-    let told = cluster.log_tail(&victim, 30);
-    assert!(told.contains("set-aside"), "it says what to do: {told}");
+    let told = cluster.log_tail(&victim, 3);
+    assert!(told.contains("log.db") && told.contains("set-aside"), "it says what to do: {told}");
     assert_eq!(
         fs::read(&log).expect("it can be read"),
         damaged,

@@ -97,6 +97,8 @@ fn all_measurements_are_printed_as_a_table_and_as_json() {
         "/checking/background/ratio/median",
         "/checking/on_demand/rate/median",
         "/checking/on_demand/ratio/median",
+        "/log_check/background/ratio/median",
+        "/log_check/on_demand/ratio/median",
         "/storage/bytes/log.db",
         "/storage/bytes/search",
         "/storage/replay_s",

@@ -1,29 +1,15 @@
 //! Deleted texts are gone from every disk, even from one that was offline at the time.
 
-use std::fs;
-use std::path::Path;
 use std::time::Duration;
 
 use papo_kit::cluster::Cluster;
+pub(crate) use papo_kit::files_containing as telling;
 use papo_kit::{PlainClient, until};
 use papo_processes::ask;
 use serde_json::{Value, json};
 
 const LIMIT: Duration = Duration::from_secs(30);
 const SECRET: &str = "a senha do cofre e 4711";
-
-/// Returns the files below `directory` that contain one of these texts.
-pub(crate) fn telling(directory: &Path, words: &[&str]) -> Vec<String> {
-    let entries = fs::read_dir(directory).expect("a directory").map(|entry| entry.expect("an entry").path());
-    let (directories, files): (Vec<_>, Vec<_>) = entries.partition(|path| path.is_dir());
-    let tells = |path: &Path| {
-        // SQLite may delete one of its files in the meantime.
-        let bytes = fs::read(path).unwrap_or_default();
-        words.iter().any(|word| memchr::memmem::find(&bytes, word.as_bytes()).is_some())
-    };
-    let own = files.iter().filter(|path| tells(path)).map(|path| path.display().to_string());
-    own.chain(directories.iter().flat_map(|directory| telling(directory, words))).collect()
-}
 
 #[test]
 fn a_deleted_message_is_removed_from_all_disks_even_after_an_absence() {

@@ -38,6 +38,7 @@ mod hooks;
 mod identity;
 mod importing;
 mod judged;
+mod log_faults;
 mod logging_in;
 mod lost_laptop;
 mod mail;

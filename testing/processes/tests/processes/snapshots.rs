@@ -100,12 +100,18 @@ fn after_a_snapshot_retries_are_recognised_and_old_damage_is_found() {
     let places: Vec<_> = (0..log.len()).filter(|at| log[*at..].starts_with(b"a primeira mensagem")).collect();
     places.iter().for_each(|at| log[*at] ^= 1);
     fs::write(&path, log).expect("it is ours");
-    // First the check in the background finds it, and then the start itself.
+    // First the check in the background finds it, and then a start without the snapshot. No other servidor has a copy.
     for _ in 0..2 {
         cluster.process(NAME).start();
-        assert_eq!(until("it stops", PATIENCE, || cluster.process(NAME).ended()), ProcessExit::Exited(74));
+        let lost = until("it names the lost text", PATIENCE, || {
+            cluster.log_health(NAME).map(|log| log.lost_texts.first).filter(|lost| !lost.is_empty())
+        });
+        assert_eq!(lost, [first]);
+        cluster.wait_until_whole();
+        let page = client.settle("history", &json!({"channel": "tesouraria", "after": 0, "limit": 1}));
+        assert!(page.is_ok() && !page.data.to_string().contains("primeira"), "{page:?}");
         cluster.process(NAME).kill9();
-        assert!(!cluster.data(NAME).join("snapshot/state").exists());
+        fs::remove_dir_all(cluster.data(NAME).join("snapshot")).expect("it is ours");
     }
 }
 
