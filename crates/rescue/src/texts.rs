@@ -12,7 +12,7 @@ pub(crate) struct Merged {
 }
 
 /// Returns `None` if there is no copy.
-pub(crate) fn merge<'a>(copies: impl Iterator<Item = &'a StoredEntry> + Clone) -> Option<Merged> {
+pub(crate) fn merge<'a>(mut copies: impl Iterator<Item = &'a StoredEntry> + Clone) -> Option<Merged> {
     let first = copies.clone().next()?;
     let mut entry = Entry::clone(&first.entry);
     if copies.clone().all(|copy| copy.is_whole && copy.entry == first.entry) {
@@ -33,7 +33,7 @@ pub(crate) fn merge<'a>(copies: impl Iterator<Item = &'a StoredEntry> + Clone) -
         texts[at] = None;
     }
     assert!(entry.restore_plaintexts(texts), "the logs match at this entry");
-    let is_damaged = copies.clone().all(|copy| !copy.is_whole);
+    let is_damaged = copies.all(|copy| !copy.is_whole);
     let lost = if is_damaged { absent(&entry) } else { Vec::new() };
     Some(Merged { entry, lost })
 }

@@ -79,7 +79,7 @@ impl DamageReporter {
 
     pub(crate) fn tell(&mut self, notice: &Notice) {
         match notice {
-                        Notice::Mended { first, count: count @ 1.. } => {
+            Notice::Mended { first, count: count @ 1.. } => {
                 self.mended.inc_by(*count);
                 self.log.happened(MENDED, format_args!("{count} from entry {first} on"));
             }

@@ -135,7 +135,7 @@ impl NoteFile {
     }
 
     fn give_up(&mut self, error: &io::Error) -> io::Result<()> {
-                let path = self.path.display();
+        let path = self.path.display();
         tracing::warn!(%error, %path, "cannot be written: a cut end of the log would cost this disk its vote");
         self.file = None;
         match fs::remove_file(&self.path) {

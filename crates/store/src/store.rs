@@ -84,8 +84,7 @@ impl StoreThreads {
         secured
             .inspect_err(|error| {
                 if error.is_corrupt() {
-                                        self.dir.snapshot().discard();
-
+                    self.dir.snapshot().discard();
                 }
             })
             .map_err(|error| OpenError::new(&path, &error))

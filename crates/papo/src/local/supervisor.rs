@@ -106,7 +106,7 @@ impl<'a> Supervisor<'a> {
             match probe.try_recv() {
                 Ok(ProbeEvent::Answered(answered)) => return Ok(Some(*answered)),
                 Ok(ProbeEvent::Damage(problems)) => {
-                    problems.iter().for_each(|problem| screen.tell(None, problem))
+                    problems.iter().for_each(|problem| screen.tell(None, problem));
                 }
                 Err(_) => self.tend(screen)?,
             }

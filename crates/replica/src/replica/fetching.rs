@@ -105,11 +105,22 @@ impl<S: StateMachine> Replica<S> {
         if entries.is_empty() && matches!(repair, None | Some(Condition::Unmended)) {
             self.let_another_send(now);
         }
+        if entries.is_empty() && repair.is_some() && asked.epoch == self.shared.vote.epoch {
+            return self.skip_damaged_run(asked);
+        }
         // Only committed entries are sent from disk; later ones may have been replaced during the read.
         entries.retain(|entry| entry.header().index <= self.shared.commit);
         if asked.epoch == self.shared.vote.epoch && !entries.is_empty() {
             self.send_entries(asked, entries);
         }
+    }
+
+    /// Lets a servidor that has the damaged entries itself go on after them. It may have the only good copies, which are of no use
+    /// until it has caught up with the erasures. Any other servidor ignores this answer.
+    fn skip_damaged_run(&mut self, asked: LogRead) {
+        let Some(run) = self.shared.repairs.run_with(asked.previous.index + 1) else { return };
+        let previous = self.shared.log.position_at(self.shared.commit.min(*run.end()));
+        self.send_entries(LogRead { previous, ..asked }, Vec::new());
     }
 
     fn send_entries(&mut self, LogRead { to, epoch, previous }: LogRead, entries: Vec<Arc<S::Entry>>) {

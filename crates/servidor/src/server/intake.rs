@@ -61,7 +61,7 @@ impl<N: Net> Server<N> {
             return self.send_log_page(frames, request);
         }
         if let Some(request) = body.first().and_then(|payload| decoding(|| FilesRequest::decode(payload))?) {
-            return self.send_files_report(frames, request);
+            return self.send_files_report(frames, &request);
         }
         let answer = self.requests.asked_directly(self.clocks.now(), &mut self.replica, frames, &body);
         self.send_answer(answer);

@@ -154,7 +154,7 @@ impl<N: Net> Server<N> {
                 }
                 self.log_checks.history.note_damage(self.clocks.now().wall, count)
             }
-                        Notice::TextLost(index) => {
+            Notice::TextLost(index) => {
                 self.log_checks.lost_texts.push(index);
                 self.log_checks.history.note_damage(self.clocks.now().wall, 0)
             }
@@ -167,7 +167,6 @@ impl<N: Net> Server<N> {
         if is_news {
             self.begin_sweep();
         }
-        
     }
 
     fn begin_sweep(&mut self) {

@@ -241,13 +241,13 @@ impl<N: Net> Server<N> {
         }
     }
 
-    pub(super) fn send_files_report(&mut self, envelope: Frames, request: FilesRequest) {
+    pub(super) fn send_files_report(&mut self, envelope: Frames, request: &FilesRequest) {
         if request.trust_bucket {
             self.mending.bucket.trust();
         }
         let now = self.clocks.now();
         let mut report = self.requests.asked_about_files(now, &mut self.replica, request.clone());
-        self.report_on_log(&request, &mut report);
+        self.report_on_log(request, &mut report);
         report.bucket_is_in_doubt = self.mending.bucket.is_in_doubt();
         let (time, clock) = self.requests.stamps(now, &self.replica);
         self.send_answer(Some(Outgoing::Direct { envelope, payload: report.encode(time, clock) }));

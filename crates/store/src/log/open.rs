@@ -139,7 +139,7 @@ fn inspect(dir: &DataDir, migrations: &[Migration]) -> Result<u32, OpenError> {
         )))),
         Some(_) => Ok(migrated),
         None => {
-                        if batch > 0 && !dir.note().exists() {
+            if batch > 0 && !dir.note().exists() {
                 tracing::warn!(path = %dir.mark().display(), "missing: this start cannot detect whether the log has lost its end");
             }
             Ok(migrated)

@@ -94,7 +94,7 @@ impl ViewsSource {
         let (source, generation) = (self.clone(), self.generation());
         Reporter::new(move |event| match event {
             StoreEvent::Failed { error, kind: DiskErrorKind::Corrupt } => {
-                source.note_damage(generation, error)
+                source.note_damage(generation, error);
             }
             StoreEvent::Failed { error, kind } => source.reporter.fail_once(error, kind),
             event => source.reporter.tell(event),

@@ -285,7 +285,7 @@ fn damage_found_at_run_time_is_reported_and_stops_nothing() {
     }
     fs::write(&path, bytes).unwrap();
     let started = start(Store::open(&crashed.dir).unwrap());
-        let before = support::ask(|reply| started.running.reader.read(10, 20, usize::MAX, reply)).unwrap();
+    let before = support::ask(|reply| started.running.reader.read(10, 20, usize::MAX, reply)).unwrap();
     assert!(before.into_iter().eq((10..17).map(|index| entry(1, index))));
     let read = support::ask(|reply| started.running.reader.read(17, 20, usize::MAX, reply));
     assert!(matches!(read, Err(ReadError::DamagedEntry { index: 17, .. })), "{read:?}");
@@ -293,5 +293,5 @@ fn damage_found_at_run_time_is_reported_and_stops_nothing() {
 
     let sound = support::ask(|reply| started.running.reader.read(20, 5, usize::MAX, reply)).unwrap();
     assert_eq!(sound[0], entry(1, 20));
-        started.store(append(3, 2050, 2051));
+    started.store(append(3, 2050, 2051));
 }

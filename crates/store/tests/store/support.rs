@@ -156,7 +156,7 @@ pub(crate) enum Refused {
 
 impl Refused {
     pub(crate) fn is_corrupt(&self) -> bool {
-                matches!(
+        matches!(
             self,
             Self::Open(OpenError::Corrupt { .. })
                 | Self::Read(ReadError::Corrupt { .. } | ReadError::DamagedEntry { .. })

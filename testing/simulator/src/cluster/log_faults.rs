@@ -3,14 +3,14 @@
 use std::ops::RangeInclusive;
 
 use papo_protocol::Operation;
-use papo_protocol::log::{Index, NameRef, Vote};
+use papo_protocol::log::{Entry, Index, NameRef, Vote};
 use papo_protocol::voters::DiskId;
 
 use super::Cluster;
 use super::disk::Content;
 use crate::checks::p18_whole::RowState;
 use crate::coverage::Happening;
-use crate::plan::LogDamage;
+use crate::plan::{LogDamage, LogFault};
 
 impl Cluster {
     /// Damages these entries on a servidor's disk, whether or not it runs.
@@ -46,13 +46,7 @@ impl Cluster {
 
     /// Damages the text of a recent message on every disk.
     pub(crate) fn lose_text(&mut self) {
-        let messages = self.reference_log.entries().iter().rev().filter(|entry| {
-            let is_message = matches!(
-                entry.payload.operation(),
-                Some(Operation::SendToChannel(_) | Operation::SendMessage(_))
-            );
-            is_message && matches!(entry.author, NameRef::ById(_))
-        });
+        let messages = self.reference_log.entries().iter().rev().filter(|entry| is_message(entry));
         let Some(position) =
             self.rng.choice(messages.take(8).map(|entry| entry.position()).collect::<Vec<_>>())
         else {
@@ -71,12 +65,23 @@ impl Cluster {
     }
 
     /// Returns what damage would leave of a servidor's disk. The same `seed` strikes the same places of the same log.
-    pub(crate) fn damaged_content(&self, node: usize, damage: LogDamage, seed: u64) -> Content {
+    pub(crate) fn damaged_content(
+        &self,
+        node: usize,
+        LogFault { damage, may_destroy, .. }: LogFault,
+        seed: u64,
+    ) -> Content {
         let (disk, mut rng) = (&self.nodes[node].disk, fastrand::Rng::with_seed(seed));
         let mut content = disk.content.clone();
         match damage {
             LogDamage::Texts(count) => {
-                (0..count).for_each(|_| content.damage(self.draw_place(&mut rng), RowState::TextDamaged))
+                // The checks of accounts, files and mails do not allow for a lost name, password or digest.
+                let spares_other_texts = may_destroy || self.services.is_some();
+                for index in (0..count).map(|_| self.draw_place(&mut rng)) {
+                    if !spares_other_texts || content.read(index).is_some_and(|entry| is_message(entry)) {
+                        content.damage(index, RowState::TextDamaged);
+                    }
+                }
             }
             LogDamage::Entries(count) => {
                 (0..count).for_each(|_| content.damage(self.draw_place(&mut rng), RowState::Unreadable))
@@ -132,4 +137,9 @@ impl Cluster {
             self.coverage.count(Happening::AllLogsDamaged);
         }
     }
+}
+
+fn is_message(entry: &Entry) -> bool {
+    matches!(entry.payload.operation(), Some(Operation::SendToChannel(_) | Operation::SendMessage(_)))
+        && matches!(entry.author, NameRef::ById(_))
 }

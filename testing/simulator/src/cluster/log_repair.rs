@@ -4,8 +4,8 @@ use std::ops::RangeInclusive;
 
 use papo_chat::replica::{DamageStatus, Input};
 use papo_protocol::Operation;
-use papo_protocol::log::{ErasableData, Index, Position};
-use papo_protocol::voters::{DiskId, Voter};
+use papo_protocol::log::{Entry, ErasableData, Index, Position};
+use papo_protocol::voters::{DiskId, Voter, VoterHistory};
 
 use super::node::Incoming;
 use super::time::{MS, Time, US, span};
@@ -58,7 +58,7 @@ impl Cluster {
         let Some(position) = content.log.get(at(index)).map(|entry| entry.position()) else { return };
         let known =
             content.log.iter().filter(|entry| entry.index < index || content.read(entry.index).is_some());
-        let mut history = papo_protocol::voters::VoterHistory::default();
+        let mut history = VoterHistory::default();
         known.for_each(|entry| history.append(&**entry));
         let holders = self.stored_logs().into_iter().filter(|log| log.has(position, RowState::Whole));
         let is_voter = |disk: &DiskId| {
@@ -138,7 +138,7 @@ impl Cluster {
             }
             let parts = [ErasableData::Text, ErasableData::Name, ErasableData::ChannelName]
                 .map(|part| part(written.index));
-            let mut written = papo_protocol::log::Entry::clone(written);
+            let mut written = Entry::clone(written);
             written.set_bytes(None);
             if parts
                 .into_iter()

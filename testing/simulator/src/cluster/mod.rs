@@ -413,7 +413,7 @@ impl Cluster {
                 self.deliver(node, Incoming::Input(Input::LogExamined { read, found }));
             }
             Event::Scrubs { node, generation, read } if self.is_current(node, generation) => {
-                self.scrub(node, read)
+                self.scrub(node, read);
             }
             Event::Turn { .. } | Event::Wakes { .. } | Event::Synced { .. } => {}
             Event::LogRead { .. } | Event::LogExamined { .. } | Event::Scrubs { .. } | Event::Dies { .. } => {

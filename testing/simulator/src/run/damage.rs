@@ -1,5 +1,7 @@
 //! Damages logs as far as a plan allows, and waits for their repair.
 
+use papo_protocol::voters::Voter;
+
 use super::{RECOVERY, Run};
 use crate::checks::p18_whole::{self, RowState, StoredLog};
 use crate::checks::require;
@@ -11,7 +13,8 @@ use crate::plan::{LogDamage, LogFault, Victims};
 const DISCOVERY: Time = 8 * S;
 
 impl Run {
-    pub(super) fn damage_logs(&mut self, LogFault { victims, damage, may_destroy }: LogFault) {
+    pub(super) fn damage_logs(&mut self, fault: LogFault) {
+        let LogFault { victims, damage, may_destroy } = fault;
         let nodes = match victims {
             Victims::One(whom) => vec![self.number(whom)],
             Victims::AllAlike | Victims::AllApart => (0..self.count()).collect(),
@@ -29,7 +32,7 @@ impl Run {
                 self.down(node);
             }
             let seed = if victims == Victims::AllAlike { shared_seed } else { self.cluster.rng.u64(..) };
-            let content = self.cluster.damaged_content(node, damage, seed);
+            let content = self.cluster.damaged_content(node, fault, seed);
             if !content.is_whole() && (may_destroy || self.survives(node, Some(content.stored_log()))) {
                 self.cluster.coverage.count(happening);
                 if self.cluster.coordinator().is_none() && self.cluster.nodes[node].runs() {
@@ -86,7 +89,7 @@ impl Run {
     }
 
     /// Returns the committed list of voters, and those that were appended after it.
-    fn latest_lists(&self) -> Vec<Vec<papo_protocol::voters::Voter>> {
+    fn latest_lists(&self) -> Vec<Vec<Voter>> {
         let committed = self.cluster.reference_log.voter_set().voters().to_vec();
         let mut lists = self.lists();
         lists.retain(|list| !self.cluster.reference_log.has_had_voters(list));

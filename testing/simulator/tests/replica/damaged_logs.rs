@@ -204,6 +204,19 @@ fn the_last_good_copy_may_be_at_a_servidor_that_has_missed_the_next_epoch() {
 }
 
 #[test]
+fn the_last_good_copy_may_be_at_a_servidor_that_must_catch_up_across_it() {
+    let mut cluster = chat(83);
+    let message = say(&mut cluster, "um");
+    cluster.settle();
+    // Its disk does not know yet that the message is committed.
+    cluster.crash(0);
+    fill_memory(&mut cluster);
+    [1, 2].into_iter().for_each(|node| cluster.damage_entries(node, message..=message, Unreadable));
+    cluster.start(0);
+    recover(&mut cluster);
+}
+
+#[test]
 fn an_entry_that_a_dead_coordinator_has_left_is_no_copy() {
     for is_running in [false, true] {
         let mut cluster = chat(78);
