@@ -24,6 +24,10 @@ const RARE: &[Happening] = &[
     Happening::GraceOver,
     Happening::SubscriptionLost,
     Happening::ProxyCut,
+    Happening::ClientMetDamage,
+    Happening::EntryLost,
+    Happening::StaysDestroyed,
+    Happening::StaysInDoubt,
 ];
 
 /// Events that need busier people than most plans have. The tests below require them.
