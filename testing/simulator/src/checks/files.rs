@@ -5,9 +5,10 @@
 use std::collections::BTreeMap;
 
 use papo_chat::ChunkId;
+use papo_protocol::clock::WallTime;
 use papo_protocol::log::{Entry, Index, NameRef, Payload};
 use papo_protocol::operation::{ConversationRef, SetAvatar};
-use papo_protocol::{CHUNK_BYTES, FileId, Operation};
+use papo_protocol::{CHUNK_BYTES, FileId, FileUpkeep, Operation};
 
 use super::p17_mended::BadCopies;
 use super::{Check, broken};
@@ -49,6 +50,8 @@ pub struct File {
     pub ended: Option<Index>,
     /// The entries with its name and its bytes.
     entries: Vec<Index>,
+    /// The time of the last of them.
+    active_at: WallTime,
 }
 
 /// All files that were ever started.
@@ -87,7 +90,16 @@ impl Files {
                 let is_complete = size == Some(0);
                 self.0.insert(
                     started,
-                    File { owner: author, size, received: 0, is_complete, place, ended: None, entries },
+                    File {
+                        owner: author,
+                        size,
+                        received: 0,
+                        is_complete,
+                        place,
+                        ended: None,
+                        entries,
+                        active_at: entry.time,
+                    },
                 );
             }
             (_, Some(Operation::UploadChunk(chunk))) => {
@@ -99,6 +111,7 @@ impl Files {
                 file.received += u64::from(chunk.len);
                 file.is_complete = file.size.map_or(chunk.last, |size| size == file.received);
                 file.entries.push(index);
+                file.active_at = entry.time;
             }
             (_, Some(Operation::CancelUpload(cancel))) => {
                 let place = self.open(cancel.file, author).place;
@@ -129,6 +142,9 @@ impl Files {
             }
             (Payload::Expire(expiry), _) => {
                 return self.end(index, |file| expiry.entries().any(|message| message == file.place.1));
+            }
+            (Payload::Files(FileUpkeep::Expire(time)), _) => {
+                return self.end(index, |file| file.place.0 == Place::Unsent && file.active_at < *time);
             }
             (Payload::Purge { channel, entries }, _) => {
                 let is_purged = |message: &Index| entries.is_empty() || entries.contains(message);
