@@ -34,8 +34,12 @@ impl Cluster {
             self.coverage.count(Happening::Restart);
         }
         self.damage_snapshot(node);
+                if self.nodes[node].disk.content.ends_unreadably() {
+            self.keep_lost_disk(node);
+            self.nodes[node].disk.content.drop_unreadable_end();
+        }
         let process = &mut self.nodes[node];
-        process.disk.content.drop_unreadable_end();
+
         let had_snapshot = process.disk.content.snapshot.is_some();
         process.start(self.now, &mut self.rng);
         let (content, replica) = (&process.disk.content, process.replica.as_ref().expect("it was started"));

@@ -121,12 +121,14 @@ impl Content {
         self.snapshot = None;
     }
 
+        pub(super) fn ends_unreadably(&self) -> bool {
+        self.state(self.last_index()) == RowState::Unreadable
+    }
+
     /// Drops the unreadable rows at the end, as a start does.
     pub(super) fn drop_unreadable_end(&mut self) {
         let readable = (1..=self.last_index()).rev().find(|index| self.state(*index) > RowState::Unreadable);
-        let readable = readable.unwrap_or(0);
-        if readable < self.last_index() {
-            self.cut(readable);
-        }
+                self.cut(readable.unwrap_or(0));
+
     }
 }
