@@ -10,6 +10,8 @@ use crate::log::Index;
 const STEP: Index = 1024;
 /// The pause after a step is this many times as long as the step took, so that writers do not notice it.
 const PAUSE_FACTOR: u32 = 49;
+/// A sweep pauses no longer than this for each new entry, so only a busy log slows it down.
+const PAUSE_PER_WRITE: Duration = Duration::from_millis(1);
 /// The rest after a pass grows with the log: a million entries are read every quarter of an hour or so.
 const REST_PER_ENTRY: Duration = Duration::from_millis(1);
 const SHORTEST_REST: Duration = Duration::from_secs(5);
@@ -27,7 +29,7 @@ pub struct Scrub {
     last: Index,
 }
 
-/// A pass that begins at once, and pauses only while the log grows.
+/// A pass that begins at once, and pauses only as far as the log grows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sweep {
     /// How many entries it has read.
@@ -91,8 +93,13 @@ impl Scrub {
         if first == self.read + 1 {
             self.read = read;
         }
-        let has_grown = std::mem::replace(&mut self.last, last) != last;
-        self.due = if self.is_sweeping() && !has_grown { now } else { now + took * PAUSE_FACTOR };
+        let written = last.saturating_sub(std::mem::replace(&mut self.last, last));
+        let mut pause = took * PAUSE_FACTOR;
+        if self.is_sweeping() {
+            pause = pause.min(PAUSE_PER_WRITE * u32::try_from(written).unwrap_or(u32::MAX));
+        }
+        self.due = now + pause;
+
         if let Some(sweep) = &mut self.sweep {
             sweep.read = sweep.read.max(self.read).min(sweep.entries);
         }
@@ -127,16 +134,17 @@ mod tests {
     }
 
     #[test]
-    fn a_sweep_pauses_only_while_the_log_grows() {
+    fn a_sweep_pauses_only_as_far_as_the_log_grows() {
         let mut now = Instant::ZERO;
         let mut scrub = Scrub::new(now, 0);
-        step(&mut scrub, &mut now, 3000);
-        scrub.begin_sweep(now, 3000);
-        assert_eq!(step(&mut scrub, &mut now, 3000), (Duration::ZERO, 1..=1024));
-        assert_eq!(step(&mut scrub, &mut now, 3001), (Duration::ZERO, 1025..=2048));
+        step(&mut scrub, &mut now, 4000);
+        scrub.begin_sweep(now, 4000);
+        assert_eq!(step(&mut scrub, &mut now, 4000), (Duration::ZERO, 1..=1024));
+        assert_eq!(step(&mut scrub, &mut now, 4003), (Duration::ZERO, 1025..=2048));
+        assert_eq!(step(&mut scrub, &mut now, 5000), (PAUSE_PER_WRITE * 3, 2049..=3072));
         assert!(scrub.is_sweeping());
-        assert_eq!(step(&mut scrub, &mut now, 3002), (TOOK * PAUSE_FACTOR, 2049..=3002));
-        assert_eq!(scrub.sweep(), Some(Sweep { read: 3000, entries: 3000 }));
+        assert_eq!(step(&mut scrub, &mut now, 5000), (TOOK * PAUSE_FACTOR, 3073..=4096));
+        assert_eq!(scrub.sweep(), Some(Sweep { read: 4000, entries: 4000 }));
     }
 
     #[test]

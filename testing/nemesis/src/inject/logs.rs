@@ -204,7 +204,7 @@ fn check(
         })?;
         messages.delete(lost)?;
     }
-    // This is slow while people write. But the next round must meet no damage in the entries beside the victims.
+    // The next round must meet no damage in the entries beside the victims.
     if matches!(harm, LogHarm::Bits | LogHarm::Pages) {
         check_on_demand(cluster)?;
     }

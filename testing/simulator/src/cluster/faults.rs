@@ -34,7 +34,7 @@ impl Cluster {
             self.coverage.count(Happening::Restart);
         }
         self.damage_snapshot(node);
-                if self.nodes[node].disk.content.ends_unreadably() {
+        if self.nodes[node].disk.content.ends_unreadably() {
             self.keep_lost_disk(node);
             self.nodes[node].disk.content.drop_unreadable_end();
         }

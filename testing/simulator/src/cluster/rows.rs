@@ -121,14 +121,13 @@ impl Content {
         self.snapshot = None;
     }
 
-        pub(super) fn ends_unreadably(&self) -> bool {
+    pub(super) fn ends_unreadably(&self) -> bool {
         self.state(self.last_index()) == RowState::Unreadable
     }
 
     /// Drops the unreadable rows at the end, as a start does.
     pub(super) fn drop_unreadable_end(&mut self) {
         let readable = (1..=self.last_index()).rev().find(|index| self.state(*index) > RowState::Unreadable);
-                self.cut(readable.unwrap_or(0));
-
+        self.cut(readable.unwrap_or(0));
     }
 }
