@@ -59,12 +59,17 @@ impl Program {
     }
 
     /// Repeats a request that the chat had no time for, as directories and bots do. The report counts it.
-    async fn answer(&self, request: &str, body: &Value) -> Outcome<String> {
+    ///
+    /// Returns `None` if an earlier attempt has taken effect after all, so that the repetition finds its work done.
+    async fn answer(&self, request: &str, body: &Value) -> Outcome<Option<String>> {
+        let mut may_be_done = false;
         loop {
             let mut answer = String::new();
             self.send(request, body).await?.read_to_string(&mut answer).await?;
-            if !answer.starts_with("HTTP/1.0 503") {
-                return Ok(answer);
+            match answer.split(' ').nth(1) {
+                Some("503") => may_be_done = request.starts_with("POST"),
+                Some("404" | "409") if may_be_done => return Ok(None),
+                _ => return Ok(Some(answer)),
             }
             self.play.tally.borrow_mut().failed += 1;
             sleep(Duration::from_secs(1)).await;
@@ -74,7 +79,7 @@ impl Program {
     /// Returns the body of a successful answer.
     pub(super) async fn call(&self, work: Work, request: &str, body: &Value) -> Outcome<Value> {
         let began = Instant::now();
-        let answer = self.answer(request, body).await?;
+        let Some(answer) = self.answer(request, body).await? else { return Ok(Value::Null) };
         let Some((_, body)) = answer.split_once("\r\n\r\n").filter(|_| answer.starts_with("HTTP/1.0 2"))
         else {
             return Err(format!("`{request}` has failed: {answer}").into());
