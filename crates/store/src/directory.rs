@@ -50,7 +50,7 @@ pub(crate) struct DataDir {
     pub(crate) open_log: RwLock<Option<LogFiles>>,
     /// The erased chunks whose files the disk has refused to remove. Locked while such a file is removed or replaced.
     pub(crate) unerased_chunks: Mutex<BTreeSet<Position>>,
-    /// The erasures whose rows could not be reached. The writer tries them again.
+    /// The erasures whose rows could not be reached. The writer tries them again after a rewrite.
     pub(crate) unerased_texts: Mutex<BTreeSet<ErasableData>>,
     /// Whether a write has met a damaged page, which only a rewrite of the log gets rid of.
     pub(crate) has_damaged_page: AtomicBool,

@@ -16,6 +16,9 @@ use crate::directory::beside;
 use crate::disk_error::DiskError;
 
 const LENGTH: usize = 12;
+/// Is added to the batch while the log [owes](papo_protocol::log::DamageRecord::owed) its end. After a rollback, release 0.5.0 would
+/// otherwise vote as if it had never acknowledged that end. So it refuses the log.
+const OWING: u64 = 1 << 63;
 
 /// The file, open for writing.
 #[derive(Debug)]
@@ -26,9 +29,9 @@ pub(crate) struct Mark {
 impl Mark {
     /// Opens the file, or creates it with `batch` if there is none. An existing file is not changed: the end of the log was read, but is
     /// not known to be durable yet.
-    pub(crate) fn open(path: &Path, batch: u64) -> io::Result<Self> {
+    pub(crate) fn open(path: &Path, batch: u64, is_owing: bool) -> io::Result<Self> {
         if !path.try_exists()? {
-            create(path, batch)?;
+            create(path, number(batch, is_owing))?;
         }
         Ok(Self { file: OpenOptions::new().write(true).open(path)? })
     }
@@ -37,7 +40,7 @@ impl Mark {
     pub(crate) fn read(path: &Path) -> Result<Option<u64>, DiskError> {
         match fs::read(path) {
             Ok(bytes) => match decode(&bytes) {
-                Some(batch) => Ok(Some(batch)),
+                Some(batch) => Ok(Some(batch & !OWING)),
                 None => {
                     Err(DiskError::damaged("it is invalid: it cannot show whether the log has lost its end"))
                 }
@@ -48,9 +51,13 @@ impl Mark {
     }
 
     /// Records that `batch` is durable.
-    pub(crate) fn note(&self, batch: u64) -> io::Result<()> {
-        self.file.write_all_at(&encode(batch), 0)
+    pub(crate) fn note(&self, batch: u64, is_owing: bool) -> io::Result<()> {
+        self.file.write_all_at(&encode(number(batch, is_owing)), 0)
     }
+}
+
+const fn number(batch: u64, is_owing: bool) -> u64 {
+    if is_owing { batch | OWING } else { batch }
 }
 
 /// Creates the whole file at once, and durably, so that a crash never leaves half of it.

@@ -42,11 +42,7 @@ pub(crate) fn get<T: DeserializeOwned>(
         .optional()?;
     let Some((value, crc)) = row else { return Ok(None) };
     let name = key.name;
-    if checksum(name, &value) != crc {
-        return Err(DiskError::damaged(format!(
-            "the value of {name} is not what was written: its checksum differs"
-        )));
-    }
+    compare(name, &value, crc)?;
     let value = rmp_serde::from_slice(&value)
         .map_err(|error| DiskError::damaged(format!("the value of {name} cannot be decoded: {error}")))?;
     Ok(Some(value))
@@ -55,6 +51,25 @@ pub(crate) fn get<T: DeserializeOwned>(
 /// Returns the value, which every completely created database has.
 pub(crate) fn require<T: DeserializeOwned>(connection: &Connection, key: &Key<T>) -> Result<T, DiskError> {
     get(connection, key)?.ok_or_else(|| DiskError::damaged(format!("the value of {} is missing", key.name)))
+}
+
+/// Compares the checksums of all rows. A damaged key looks like a value that was never stored.
+pub(crate) fn check(connection: &Connection) -> Result<(), DiskError> {
+    let mut select = connection.prepare("SELECT key, value, crc FROM meta")?;
+    for row in select.query_map([], |row| <(String, Vec<u8>, u32)>::try_from(row))? {
+        let (name, value, crc) = row?;
+        compare(&name, &value, crc)?;
+    }
+    Ok(())
+}
+
+fn compare(name: &str, value: &[u8], crc: u32) -> Result<(), DiskError> {
+    if checksum(name, value) != crc {
+        return Err(DiskError::damaged(format!(
+            "the value of {name} is not what was written: its checksum differs"
+        )));
+    }
+    Ok(())
 }
 
 fn checksum(key: &str, value: &[u8]) -> u32 {

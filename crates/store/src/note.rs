@@ -61,9 +61,10 @@ impl Note {
         }
     }
 
-    /// Whether a log has lost something, if it ends with this batch and position, and has a vote in this epoch.
-    pub(crate) fn shows_more_than(&self, batch: u64, last: Position, epoch: Epoch) -> bool {
-        self.batch > batch || self.batch == batch && (self.last, self.vote.0) != (last, epoch)
+    /// Whether a log has lost something, if it ends with this batch and position, has a vote in this epoch, and owes this end.
+    pub(crate) fn shows_more_than(&self, batch: u64, last: Position, epoch: Epoch, owed: Position) -> bool {
+        self.batch > batch
+            || self.batch == batch && (self.last, self.vote.0, self.owed) != (last, epoch, owed)
     }
 
     /// Follows a write that is committed. The end of the log is left to the caller.

@@ -97,16 +97,27 @@ impl StoreThreads {
         erased: &[ErasableData],
     ) -> Result<Vec<Position>, DiskError> {
         let mut hindered = self.dir.unerased_texts.lock().clone();
+        let mut has_looked_ahead = false;
         'transaction: loop {
             let transaction = connection.transaction()?;
             let mut chunks = Vec::new();
             for what in erased {
-                match (!hindered.contains(what)).then(|| words::erase(&transaction, *what)) {
-                    Some(Err(error)) if error.is_corrupt() => {
+                if hindered.contains(what) {
+                    continue;
+                }
+                match words::erase(&transaction, *what) {
+                    Err(error) if error.is_corrupt() => {
+                        drop(transaction);
                         hindered.insert(*what);
+                        if !std::mem::replace(&mut has_looked_ahead, true) {
+                            hindered.extend(
+                                erased.iter().filter(|what| words::is_on_damaged_page(connection, **what)),
+                            );
+                        }
                         continue 'transaction;
                     }
-                    erasure => chunks.extend(erasure.transpose()?.and_then(|erasure| erasure.chunk)),
+                    Ok(erasure) if erasure.is_missing => _ = hindered.insert(*what),
+                    erasure => chunks.extend(erasure?.chunk),
                 }
             }
             transaction.commit()?;
@@ -141,7 +152,11 @@ impl Store {
         salvage::finish(&dir).map_err(explain)?;
         match Self::open_claimed(Arc::clone(&dir)) {
             Err(OpenError::Corrupt { path, detail }) if dir.log().exists() => {
-                tracing::warn!(path = %path.display(), detail, "the log is damaged: copying what can be read");
+                tracing::warn!(
+                    path = %path.display(),
+                    detail,
+                    "the log is damaged: copying what can be read, which needs as much free room as the file takes"
+                );
                 if !salvage::salvage(&dir).map_err(explain)? {
                     return Err(OpenError::Corrupt { path, detail });
                 }

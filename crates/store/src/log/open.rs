@@ -71,8 +71,8 @@ fn open_with(dir: &DataDir, migrations: &[Migration]) -> Result<OpenLog, OpenErr
         found.cluster =
             Note::read(&dir.note()).filter(|note| note.disk == found.disk).and_then(|note| note.cluster);
     }
-    let mark =
-        Mark::open(&dir.mark(), found.stamp.batch).map_err(|error| OpenError::io(&dir.mark(), error))?;
+    let mark = Mark::open(&dir.mark(), found.stamp.batch, found.damage.owed > found.last)
+        .map_err(|error| OpenError::io(&dir.mark(), error))?;
     Ok(OpenLog { connection, mark, is_new, found })
 }
 
@@ -150,7 +150,7 @@ fn inspect(dir: &DataDir, migrations: &[Migration]) -> Result<u32, OpenError> {
 /// The note shows more than the mark: the loss of some rows of the last batch, or of a vote.
 fn check_note(dir: &DataDir, found: &LogHeader) -> Result<(), DiskError> {
     let Some(note) = Note::read(&dir.note()).filter(|note| note.disk == found.disk) else { return Ok(()) };
-    if note.shows_more_than(found.stamp.batch, found.last, found.vote.epoch) {
+    if note.shows_more_than(found.stamp.batch, found.last, found.vote.epoch, found.damage.owed) {
         let (had, has) = (note.last.index, found.last.index);
         return Err(DiskError::damaged(format!(
             "it had {had} entries, and has {has}: its end, or its WAL, was lost"
@@ -186,6 +186,7 @@ pub(super) fn check_structure(connection: &Connection) -> Result<(), DiskError> 
 }
 
 fn look(connection: &Connection) -> Result<LogHeader, DiskError> {
+    meta::check(connection)?;
     let last = last(connection)?;
     let by_entry = last.as_ref().map(|last| last.stamp).unwrap_or_default();
     let last = last.map(|last| last.entry.position()).unwrap_or_default();

@@ -42,6 +42,10 @@ pub(crate) fn store(
     for entry in entries {
         // Its stamp keeps the checksum as it was, by which the caches recognise the log.
         let stamp = unless_damaged(reader::row_at(connection, entry.index))?.flatten().map(|row| row.stamp);
+        if stamp.is_none() && expected.iter().any(|(index, _)| *index == entry.index) {
+            // A rewrite would keep that row, and erasures would reach only the new one.
+            return Err(DiskError::DamagedEntry(entry.index, "a wrong key hides it".to_owned()));
+        }
         // SQLite would skip the write if its cache still had the page as it should be.
         words::blank(connection, entry.index)?;
         version::raise_for(connection, entry)?;

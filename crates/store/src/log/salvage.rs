@@ -97,7 +97,10 @@ fn carry_values_over(
 ) -> Result<bool, DiskError> {
     let (disk, vote, stamp) =
         (value(old, &values::DISK)?, value(old, &values::VOTE)?, value(old, &values::STAMP)?);
-    let record = unless_damaged(meta::get(old, &values::DAMAGE))?;
+    let record = value(old, &values::DAMAGE)?;
+    // Most logs have none, but a damaged key looks the same.
+    let knows_debt = record.is_some() || unless_damaged(meta::check(old))?.is_some();
+    let mut damage: DamageRecord = record.unwrap_or_default();
     let mark = unless_damaged(Mark::read(&dir.mark()))?;
     let batch = rows.stamp.batch.max(stamp.unwrap_or_default().batch);
     let marked = mark.flatten().unwrap_or(0);
@@ -107,16 +110,14 @@ fn carry_values_over(
     let last = unless_damaged(reader::last(old))?
         .map(|last| last.map(|row| row.entry.position()).unwrap_or_default());
     let ends_readably = last == Some(rows.last);
+    let voted_in = vote.as_ref().map_or(0, |vote| vote.0);
     let lacks_writes = marked > batch
-        || note
-            .as_ref()
-            .is_some_and(|note| note.shows_more_than(batch, rows.last, vote.as_ref().map_or(0, |it| it.0)));
-    let is_complete = ends_readably && !lacks_writes && mark.is_some() && stamp.is_some() && record.is_some();
+        || note.as_ref().is_some_and(|note| note.shows_more_than(batch, rows.last, voted_in, damage.owed));
+    let is_complete = ends_readably && !lacks_writes && mark.is_some() && stamp.is_some() && knows_debt;
     // One more batch may have been committed, but was not reported.
     let trusted =
         note.as_ref().filter(|note| note.is_latest() && marked <= note.batch && batch <= note.batch + 1);
 
-    let mut damage: DamageRecord = record.flatten().unwrap_or_default();
     if !is_complete && let Some(note) = &note {
         damage.owed = damage.owed.max(note.owed).max(note.last);
     }

@@ -48,8 +48,19 @@ pub(crate) struct Erasure {
     pub(crate) chunk: Option<Position>,
     /// How many bytes of texts have become zeros.
     pub(crate) bytes: u64,
-    /// Whether the row was damaged or missing.
+    /// Whether the row was damaged.
     pub(crate) met_damage: bool,
+    /// Whether no row was found. A wrong key may hide it, until a rewrite finds it again.
+    pub(crate) is_missing: bool,
+}
+
+/// Whether an erasure would fail on a damaged page. Outside of a transaction, finding that out rolls nothing back.
+pub(crate) fn is_on_damaged_page(connection: &Connection, what: ErasableData) -> bool {
+    let read = || -> Result<_, DiskError> {
+        let mut select = connection.prepare_cached("SELECT words FROM log WHERE idx = ?1")?;
+        Ok(select.exists([signed(what.index())])?)
+    };
+    read().is_err_and(|error| error.is_corrupt())
 }
 
 /// Erases `what`, if its entry is there. After an error, its page cannot be reached, and the transaction must be rolled back.
@@ -57,7 +68,7 @@ pub(crate) fn erase(connection: &Connection, what: ErasableData) -> Result<Erasu
     let index = what.index();
     let mut select = connection.prepare_cached(&format!("SELECT {COLUMNS} FROM log WHERE idx = ?1"))?;
     let mut rows = select.query([signed(index)])?;
-    let Some(row) = rows.next()? else { return Ok(Erasure { met_damage: true, ..Erasure::default() }) };
+    let Some(row) = rows.next()? else { return Ok(Erasure { is_missing: true, ..Erasure::default() }) };
     let decoded = unless_damaged(row::decode_partly(row))?;
     let stored = row.get_ref("words")?.as_bytes().unwrap_or_default().to_vec();
     drop(rows);
@@ -80,7 +91,8 @@ pub(crate) fn erase(connection: &Connection, what: ErasableData) -> Result<Erasu
         encode(&entry.take_plaintexts(), &mut left);
     }
     put(connection, index, &left)?;
-    Ok(Erasure { chunk, bytes: erased_bytes(&left).saturating_sub(erased_bytes(&stored)), met_damage: false })
+    let bytes = erased_bytes(&left).saturating_sub(erased_bytes(&stored));
+    Ok(Erasure { chunk, bytes, ..Erasure::default() })
 }
 
 /// Overwrites all words of an entry, so that they count as damaged.

@@ -32,6 +32,8 @@ pub(super) struct Committed {
     pub(super) damaged: Vec<Index>,
     /// The places among the writes of those that have met a damaged page.
     pub(super) hindered: BTreeSet<usize>,
+    /// The entries whose rows an erasure has not found.
+    pub(super) missing: BTreeSet<Index>,
 }
 
 /// Stores `writes` and `peers` in one durable transaction. If it fails, nothing of it remains. The bytes of their chunks
@@ -50,7 +52,7 @@ pub(super) fn commit(
         // An immediate transaction has the write lock from the start, so that only the disk can make it fail later.
         let transaction = connection.transaction_with_behavior(TransactionBehavior::Immediate)?;
         let stamp = Stamp { batch: tail.stamp.batch + 1, ..tail.stamp };
-        let (dropped, erased, zeroed, damaged) = Default::default();
+        let (dropped, erased, zeroed, damaged, missing) = Default::default();
         let done = Committed {
             tail: Tail { stamp, ..tail },
             dropped,
@@ -58,11 +60,19 @@ pub(super) fn commit(
             zeroed,
             damaged,
             hindered: BTreeSet::new(),
+            missing,
         };
         let mut batch = Batch { transaction, encoder, ends_with_own_entry: false, done };
         for (place, write) in writes.iter().enumerate() {
             match batch.write(write, hindered.contains(&place)) {
-                Err(error) if error.is_corrupt() && hindered.insert(place) => continue 'transaction,
+                Err(error) if error.is_corrupt() && hindered.insert(place) => {
+                    drop(batch);
+                    // One page may hide thousands of rows, and each would make all begin again.
+                    if hindered.len() == 1 {
+                        hindered.extend(hindered_erasures(connection, writes));
+                    }
+                    continue 'transaction;
+                }
                 written => written?,
             }
         }
@@ -71,6 +81,12 @@ pub(super) fn commit(
         }
         return Ok(Committed { hindered, ..batch.commit()? });
     }
+}
+
+fn hindered_erasures(connection: &Connection, writes: &[DiskWrite]) -> impl Iterator<Item = usize> {
+    (0..writes.len()).filter(
+        move |place| matches!(writes[*place], DiskWrite::Erase(what) if words::is_on_damaged_page(connection, what)),
+    )
 }
 
 struct Batch<'a> {
@@ -97,6 +113,7 @@ impl Batch<'_> {
                 self.done.erased.extend(erasure.chunk);
                 self.done.zeroed.push((what.index(), erasure.bytes));
                 self.done.damaged.extend(erasure.met_damage.then_some(what.index()));
+                self.done.missing.extend(erasure.is_missing.then_some(what.index()));
                 Ok(())
             }
             DiskWrite::Repair(entries) => self.repair(entries),

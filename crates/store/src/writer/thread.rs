@@ -26,9 +26,6 @@ use crate::sqlite;
 /// How long to wait for space before trying again.
 const ROOM_CHECK: Duration = Duration::from_millis(200);
 
-/// The time between two tries of the erasures that have met a damaged page.
-const ERASE_AGAIN: Duration = Duration::from_secs(2);
-
 /// The thread's state.
 pub(crate) struct WriterThread {
     log: WritableLog,
@@ -44,7 +41,6 @@ pub(crate) struct WriterThread {
     note_file: NoteFile,
     /// The id of the last write.
     up_to: u64,
-    next_erasure: Instant,
     reporter: Reporter,
     path: PathBuf,
     /// Keeps the directory locked while the thread is running.
@@ -76,7 +72,6 @@ impl WriterThread {
             note_file: NoteFile::create(dir.note(), &note)?,
             note,
             up_to: 0,
-            next_erasure: Instant::now(),
             log: WritableLog::new(checkpoints, opened.connection),
             rewriter: Rewriter::new(Arc::clone(&dir), reporter.clone()),
             encoder: Encoder::default(),
@@ -120,14 +115,13 @@ impl WriterThread {
         }
     }
 
-    /// Adds the erasures that have met a damaged page, because a rewrite may still find their rows.
+    /// Adds the erasures that have met a damaged page, once a rewrite may have found their rows.
     fn add_unerased(&mut self, taken: &mut QueuedWrites) {
         if taken.writes.is_empty() {
             taken.up_to = self.up_to;
         }
         self.up_to = taken.up_to;
-        if Instant::now() >= self.next_erasure {
-            self.next_erasure = Instant::now() + ERASE_AGAIN;
+        if !self.dir.has_damaged_page.load(Relaxed) {
             taken.writes.extend(self.dir.unerased_texts.lock().iter().copied().map(DiskWrite::Erase));
         }
     }
@@ -200,7 +194,7 @@ impl WriterThread {
             if committed.as_ref().err().is_none_or(DiskError::is_full) {
                 self.wait_for_folder(inbox)?;
             }
-            let Committed { tail, dropped, erased, zeroed, damaged, hindered } = match committed {
+            let Committed { tail, dropped, erased, zeroed, damaged, hindered, missing } = match committed {
                 Ok(committed) => committed,
                 Err(error) if error.is_full() && self.rewriter.has_copy() => {
                     self.rewriter.abandon(&error);
@@ -223,7 +217,7 @@ impl WriterThread {
                 self.reporter.tell(StoreEvent::Recovered);
             }
             self.tail = tail;
-            self.report_damage(&taken.writes, damaged, &hindered);
+            self.report_damage(&taken.writes, damaged, &hindered, &missing);
             self.remover.remove(erased);
             // At once, because a later write may bring the same entries back.
             if let Err(error) = self.chunks.remove(dropped)
@@ -236,18 +230,26 @@ impl WriterThread {
         Err(End)
     }
 
-    fn report_damage(&self, writes: &[DiskWrite], mut damaged: Vec<Index>, hindered: &BTreeSet<usize>) {
-        self.dir.has_damaged_page.fetch_or(!hindered.is_empty(), Relaxed);
+    fn report_damage(
+        &self,
+        writes: &[DiskWrite],
+        mut damaged: Vec<Index>,
+        hindered: &BTreeSet<usize>,
+        missing: &BTreeSet<Index>,
+    ) {
+        let is_rewritten = !self.dir.has_damaged_page.load(Relaxed);
         let mut unerased = self.dir.unerased_texts.lock();
         for (place, write) in writes.iter().enumerate() {
-            match write {
-                DiskWrite::Erase(what) if hindered.contains(&place) => {
-                    damaged.extend(unerased.insert(*what).then_some(what.index()));
-                }
-                DiskWrite::Erase(what) => _ = unerased.remove(what),
-                _ => {}
+            let DiskWrite::Erase(what) = write else { continue };
+            // A row that a rewrite has not found either is really gone, and its copy will come without the text.
+            let may_be_hidden = missing.contains(&what.index()) && !(is_rewritten && unerased.contains(what));
+            if hindered.contains(&place) || may_be_hidden {
+                damaged.extend(unerased.insert(*what).then_some(what.index()));
+            } else {
+                unerased.remove(what);
             }
         }
+        self.dir.has_damaged_page.fetch_or(!hindered.is_empty() || !unerased.is_empty(), Relaxed);
         for index in damaged {
             self.reporter
                 .fail(&self.path, &DiskError::DamagedEntry(index, "an erasure has met it".to_owned()));
@@ -318,7 +320,7 @@ impl WriterThread {
     }
 
     fn mark(&mut self) {
-        match self.mark.note(self.tail.stamp.batch) {
+        match self.mark.note(self.tail.stamp.batch, self.note.owed > self.tail.last) {
             Ok(()) => self.mark_is_stale = false,
             // An old mark merely proves less.
             Err(error) if !self.mark_is_stale => {

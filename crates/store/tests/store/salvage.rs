@@ -91,6 +91,20 @@ impl Stopped {
         self.change("log.db", |bytes| bytes[start..start + PAGE].fill(0));
     }
 
+    /// Another process writes, because closing the file in this one would release SQLite's locks.
+    fn overwrite_while_open(&self, place: usize, bytes: &[u8]) {
+        let source = tempfile::NamedTempFile::new().unwrap();
+        fs::write(&source, bytes).unwrap();
+        let written = std::process::Command::new("dd")
+            .args(["bs=1", "conv=notrunc", "status=none", &format!("seek={place}")])
+            .args([
+                format!("if={}", source.path().display()),
+                format!("of={}", self.path().join("log.db").display()),
+            ])
+            .status();
+        assert!(written.unwrap().success());
+    }
+
     fn holds_text_of(&self, index: Index) -> bool {
         let files = ["log.db", "log.db-wal", "damaged/log.db"].map(|file| fs::read(self.path().join(file)));
         files.iter().flatten().any(|bytes| memmem::find(bytes, needle(index).as_bytes()).is_some())
@@ -241,12 +255,7 @@ fn a_page_that_is_zeroed_under_a_running_store_is_left_behind_by_a_rewrite() {
     let stopped = Stopped::cleanly();
     let page = stopped.place(300) / PAGE * PAGE;
     let started = open(stopped.path());
-    // Another process, because closing the file in this one would release SQLite's locks.
-    let zeroed = std::process::Command::new("dd")
-        .args(["if=/dev/zero", "bs=4096", "count=1", "conv=notrunc", "status=none"])
-        .args([format!("seek={}", page / PAGE), format!("of={}", stopped.path().join("log.db").display())])
-        .status();
-    assert!(zeroed.unwrap().success());
+    stopped.overwrite_while_open(page, &[0; PAGE]);
     let (found, _) = ask(|reply| started.running.reader.examine(1..=LAST, usize::MAX, reply)).unwrap();
     let holes = damaged(&found);
     assert!(holes.contains(&300) && holes.len() < 30, "{holes:?}");
@@ -257,6 +266,62 @@ fn a_page_that_is_zeroed_under_a_running_store_is_left_behind_by_a_rewrite() {
     store_despite_damage(&started, repair(&holes));
     drop(started);
     assert_whole(stopped.path());
+}
+
+#[test]
+fn an_erasure_reaches_a_row_that_a_wrong_key_hides() {
+    let stopped = Stopped::cleanly();
+    let start = stopped.place(330) / PAGE * PAGE;
+    let page = fs::read(stopped.path().join("log.db")).unwrap()[start..start + PAGE].to_vec();
+    let number = |at: usize| usize::from(u16::from_be_bytes([page[at], page[at + 1]]));
+    // SQLite's search begins at the middle row, whose key follows two bytes of length.
+    let key = number(8 + (number(3) - 1) / 2 * 2) + 2;
+    let hidden = Index::from(page[key] & 0x7f) * 128 + Index::from(page[key + 1]) + 2;
+    let started = open(stopped.path());
+    stopped.overwrite_while_open(start + key, &[page[key] | 0x10]);
+
+    assert_eq!(store_despite_damage(&started, DiskWrite::Erase(ErasableData::Text(hidden))), [hidden]);
+    rewrite(&started);
+    started.running.writer.discard_damaged_log();
+    store_despite_damage(&started, DiskWrite::Vote(vote()));
+    drop(started);
+    assert!(!stopped.holds_text_of(hidden) && stopped.holds_text_of(hidden + 1));
+}
+
+#[test]
+fn an_erasure_in_a_hole_causes_only_one_rewrite() {
+    let stopped = Stopped::cleanly();
+    stopped.zero_page_of(300);
+    let started = start(salvage(stopped.path()).unwrap());
+    store_despite_damage(&started, DiskWrite::Erase(ErasableData::Text(300)));
+    rewrite(&started);
+    for _ in 0..2 {
+        store_despite_damage(&started, DiskWrite::Vote(vote()));
+    }
+    assert!(!started.running.writer.rewrite_status().is_urgent);
+}
+
+#[test]
+fn damage_to_any_value_is_found_at_the_start_and_cancels_no_debt() {
+    let owing = Stopped::by_a_crash();
+    fs::remove_file(owing.path().join("log.db-wal")).unwrap();
+    drop(start(salvage(owing.path()).unwrap()));
+    let mark = fs::read(owing.path().join("log.mark")).unwrap();
+    assert!(u64::from_le_bytes(mark[..8].try_into().unwrap()) > 1000, "release 0.5.0 must refuse this log");
+
+    for key in ["damage", "dropped", "raised"] {
+        // The last letter of the key, and the value.
+        for offset in [key.len() - 1, key.len()] {
+            let stopped = owing.duplicate();
+            stopped.change("log.db", |bytes| {
+                let places: Vec<_> = memmem::find_iter(bytes, key).collect();
+                places.iter().for_each(|place| bytes[place + offset] ^= 1);
+            });
+            let store = salvage(stopped.path()).unwrap();
+            assert!(store.was_salvaged(), "{key} {offset}");
+            assert_eq!((store.disk(), store.damage().owed), (owing.disk, END), "{key} {offset}");
+        }
+    }
 }
 
 #[derive(Clone, Copy, Debug)]
