@@ -9,6 +9,7 @@ use std::path::PathBuf;
 
 use papo_protocol::ForkStep;
 use papo_protocol::log::{Entry, Epoch, Index, Payload, Position};
+use papo_protocol::voters::VoterSet;
 use papo_service::Failure;
 use papo_service::stage::Stage;
 
@@ -120,6 +121,17 @@ impl History {
     pub(crate) fn doubt_about_end(&self) -> Option<String> {
         let reasons: Vec<_> = self.doubts.values().map(String::as_str).collect();
         (!reasons.is_empty() && reasons.len() >= self.certain.len()).then(|| reasons.join("; "))
+    }
+
+    /// A disk that has no vote says nothing of what its servidor had confirmed with the disk before.
+    pub(crate) fn doubt_new_disks(&mut self, sources: &[Source], voters: &VoterSet) {
+        let is_new =
+            |disk| !voters.voters().is_empty() && voters.voters().iter().all(|voter| voter.id.disk != disk);
+        for source in sources.iter().filter(|source| source.disk().is_some_and(is_new)) {
+            if self.certain.contains(&source.folder) && !source.is_superseded {
+                self.doubt(source, format!("{} has a disk that does not vote", source.folder.display()));
+            }
+        }
     }
 
     /// Notes a folder whose log is not read.

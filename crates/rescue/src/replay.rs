@@ -9,6 +9,7 @@ use papo_chat::{ApplyResult, ChatState};
 use papo_protocol::Outcome;
 use papo_protocol::clock::timestamp;
 use papo_protocol::log::{Entry, ErasableData, Index, NameRef, Payload};
+use papo_protocol::voters::VoterHistory;
 use papo_service::Failure;
 use papo_store::ScratchLog;
 
@@ -44,6 +45,7 @@ pub(crate) struct Replay {
     pub(crate) report: Report,
     /// Whether an entry that is left out has changed who may delete what.
     pub(crate) lacks_rights: bool,
+    voters: VoterHistory,
     progress: Arc<Progress>,
 }
 
@@ -61,9 +63,11 @@ impl Replay {
             copy,
             report: Report::default(),
             lacks_rights: false,
+            voters: VoterHistory::default(),
             progress,
         };
         replay.read(&mut sources, &history).map_err(Failure::disk)?;
+        history.doubt_new_disks(&sources, replay.voters.current());
         replay.describe_end(history);
         if replay.report.last == 0 {
             return Err(Failure::disk(replay.report.why_empty()));
@@ -111,8 +115,16 @@ impl Replay {
             let words = replace_lost(&mut entry, what);
             self.report.lost_texts.insert(what, format!("{}: {words}", place()));
         }
-        // An entry that the chat had refused has no text any more.
-        if !self.apply(&entry)? && !self.report.skipped.is_empty() && entry.holds(ErasableData::Text(index)) {
+        self.voters.append(&entry);
+        let has_skipped = !self.report.skipped.is_empty();
+        let withdrawal = has_skipped.then(|| self.state.withdrawal(&entry)).flatten();
+        if self.apply(&entry)? || !has_skipped {
+            return Ok(());
+        }
+        if let Some(withdrawal) = withdrawal {
+            self.report.withdrawals.add(withdrawal);
+        } else if entry.holds(ErasableData::Text(index)) {
+            // An entry that the chat had refused has no text any more.
             self.report.dependent.add(place());
         }
         Ok(())

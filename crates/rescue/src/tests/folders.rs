@@ -2,7 +2,7 @@
 
 use papo_protocol::ForkStep;
 use papo_protocol::log::{Bootstrap, ClusterId, ErasableData};
-use papo_protocol::operation::DeleteMessage;
+use papo_protocol::operation::{DeleteChannel, DeleteMessage, Join, TransferChannel};
 use papo_protocol::voters::{ServerId, Voter};
 use papo_service::Exit;
 
@@ -113,6 +113,20 @@ fn a_lost_entry_can_be_skipped() {
 }
 
 #[test]
+fn a_deletion_that_needs_a_skipped_entry_is_named() {
+    let mut story = story(6);
+    let (bia, channel) = (name("bia"), || name("geral").into());
+    story.append(Some(&bia), Payload::Chat(Login::default().into()));
+    story.append(Some(&bia), Payload::Chat(Join { channel: channel() }.into()));
+    let transfer = story.act(TransferChannel { channel: channel(), user: bia.clone().into() });
+    story.append(Some(&bia), Payload::Chat(DeleteChannel { channel: channel() }.into()));
+    let disk = story.disk();
+    spoil_checksum(disk.path(), transfer);
+    let (_, report) = try_rescue(Plan { skips_lost: true, ..plan(disk.path()) }, PATIENCE).expect("a backup");
+    assert!(report.to_string().contains("#geral was deleted"), "{report}");
+}
+
+#[test]
 fn entries_that_a_later_coordinator_has_replaced_fill_no_hole() {
     let (mut deposed, mut current) = (story(10), story(10));
     (0..5).for_each(|_| _ = deposed.say("nunca"));
@@ -167,8 +181,8 @@ fn a_restored_copy_counts_up_to_its_fork() {
     assert!(!backup.contains("<7>") && report.to_string().contains("only the restored copy has erased it"));
 }
 
-#[test]
-fn a_disk_can_be_spared_if_a_majority_of_the_voters_has_everything_without_it() {
+/// A story of twenty entries, and the disks of its three voters.
+fn three_voters() -> (Story, [TempDir; 3]) {
     let disks = [(); 3].map(|()| tempfile::tempdir().expect("a directory"));
     let voter = |(rank, disk): (u64, &TempDir)| {
         let id = ServerId { name: format!("s{rank}"), disk: Store::open(disk.path()).expect("made").disk() };
@@ -183,7 +197,20 @@ fn a_disk_can_be_spared_if_a_majority_of_the_voters_has_everything_without_it() 
         cluster_version: 1,
     });
     disks.iter().for_each(|disk| story.write(disk.path(), 19));
-    let [own, second, third] = &disks;
+    (story, disks)
+}
+
+#[test]
+fn new_disks_do_not_show_where_the_log_ended() {
+    let (story, [first, second, _]) = three_voters();
+    assert!(rescue_all(&[&first, &second, &story.disk()]).1.is_complete());
+    let (_, report) = rescue_all(&[&first, &story.disk(), &story.disk()]);
+    assert!(!report.is_complete() && report.to_string().contains("does not vote"), "{report}");
+}
+
+#[test]
+fn a_disk_can_be_spared_if_a_majority_of_the_voters_has_everything_without_it() {
+    let (story, [own, second, third]) = &three_voters();
     let refusal = |others: &[&TempDir]| {
         check_others(own.path(), &plan_for(others).folders).err().map(|it| it.to_string()).unwrap_or_default()
     };
