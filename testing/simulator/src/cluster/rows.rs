@@ -41,6 +41,15 @@ impl Content {
         StoredLog { disk: self.id, rows, owed: self.record.owed }
     }
 
+    /// The same as others see it: a text that was stored as lost is no copy.
+    pub(crate) fn lent_log(&self) -> StoredLog {
+        let mut log = self.stored_log();
+        for (_, state) in log.rows.iter_mut().filter(|(row, _)| self.record.lost_texts.contains(&row.index)) {
+            *state = RowState::TextDamaged.min(*state);
+        }
+        log
+    }
+
     /// Returns an entry, if its row is whole.
     pub(super) fn read(&self, index: Index) -> Option<&Arc<Entry>> {
         self.log.get(at(index)).filter(|_| self.state(index) == RowState::Whole)

@@ -60,7 +60,7 @@ impl Run {
     /// Whether these servidores can do without the logs of the others.
     pub(super) fn can_repair_each_other(&self, well: &[usize]) -> bool {
         let logs: Vec<_> =
-            well.iter().map(|node| self.cluster.nodes[*node].disk.content.stored_log()).collect();
+            well.iter().map(|node| self.cluster.nodes[*node].disk.content.lent_log()).collect();
         self.cluster.can_recover(&logs, &self.lists(), RowState::Whole)
     }
 
