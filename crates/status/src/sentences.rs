@@ -13,11 +13,6 @@ const RESTART: &str =
 const DISK_RUNBOOK: &str = "docs/troubleshooting.md#papodiskfull";
 const FILES_RUNBOOK: &str = "docs/troubleshooting.md#papofilesdamaged";
 const LOG_RUNBOOK: &str = "docs/troubleshooting.md#papologdamaged";
-const RESTORE: &str = "stop the chat, move its folder away, and run `papo restore DESTINATION --key FILE --data DIR`. \
-    Then start the chat, and run `papo promote`";
-const RESCUE: &str = "stop the chat, and run `papo export --from-disk DIR > backup.jsonl` with one --from-disk for each servidor. \
-    If that stops at the entry, add --skip-lost. Then move its folder away, start an empty chat, and run `papo import - < backup.jsonl`";
-
 /// The name of a place for people.
 pub fn place_name(name: &str) -> String {
     one_line(name)
@@ -110,7 +105,10 @@ pub fn sentence(problem: &Problem) -> String {
         }
         Problem::EntriesLost { count, entries, place } => format!(
             "The log is damaged, and no servidor has a good copy of {}: keep all disks, and set none aside. \
-             {}, {RESTORE}. Without an archive, {RESCUE} ({LOG_RUNBOOK}).",
+             Stop the chat, and run `papo export --from-disk DIR > backup.jsonl` with one --from-disk for each servidor. \
+             {}, first run `papo restore DESTINATION --key FILE --data copy`, and add `--from-disk copy/servidor-1`. \
+             Without an archive, add --skip-lost if the export stops at the entry. \
+             Then move the chat's folder away, start an empty chat, and run `papo import - < backup.jsonl` ({LOG_RUNBOOK}).",
             entry_names(*count, entries),
             with_archive(place.as_deref())
         ),

@@ -24,14 +24,12 @@ impl Losses {
 
     pub(super) fn problems(&self) -> Vec<String> {
         let texts = "The archive or a backup may have it: see `papo status`. If not, `papo files forget ENTRY` ends the alarm.";
-        sentences([
-            (
-                &self.lost_entries,
-                "No servidor has a good copy of",
-                "Set no disk aside. `papo status` has the way out.",
-            ),
-            (&self.lost_texts, "No servidor has the text of", texts),
-        ])
+        [self.of_entries(), sentences([(&self.lost_texts, "No servidor has the text of", texts)])].concat()
+    }
+
+    pub(super) fn of_entries(&self) -> Vec<String> {
+        let advice = "Set no disk aside. `papo status` has the way out.";
+        sentences([(&self.lost_entries, "No servidor has a good copy of", advice)])
     }
 }
 

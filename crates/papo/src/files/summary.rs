@@ -146,13 +146,13 @@ fn cells(file: &LostFile) -> [String; 5] {
     [file.id.to_string(), file.size.to_string(), file.owner.clone(), place, name]
 }
 
-/// All that one servidor lacks after a check, also what the others lack too.
+/// All that one servidor lacks after a check. Lost texts and files do not count, because no disk has them and the chat works.
 pub(super) fn gaps_of(servidor: &Servidor) -> Vec<String> {
     let mut gaps = problems_of(servidor, true);
     if servidor.link.is_ok() {
         gaps.extend(log::release_note(servidor));
-        gaps.extend(Losses::of(slice::from_ref(servidor)).problems());
-        let lacking = servidor.report.health.mending + servidor.report.health.lost;
+        gaps.extend(Losses::of(slice::from_ref(servidor)).of_entries());
+        let lacking = servidor.report.health.mending;
         gaps.extend(
             (lacking > 0)
                 .then(|| format!("{} has no good copy of {}.", servidor.name, count(lacking, "file"))),

@@ -411,6 +411,9 @@ fn lost_texts_are_given_up_for_good_and_no_others() {
     assert!(said.contains("does not list"), "{said}");
     let said = operate(&chat.cluster, &["files", "lost"]).expect_err("one is left");
     assert!(said.contains(&format!("the text of entry {also_lost} ")), "{said}");
+    until("a lost text keeps no disk from being replaced", PATIENCE, || {
+        operate(&chat.cluster, &["disk", "check-others", "servidor-1"]).ok()
+    });
     forget(&chat, "--all").expect("it is lost");
     chat.stop();
     chat.start();

@@ -4,7 +4,7 @@ const entries = (n) => (n === 1 ? '1 entry' : `${n.toLocaleString('en')} entries
 const fileCount = (n) => (n === 1 ? '1 file' : `${n.toLocaleString('en')} files`);
 /** @param {number} n */
 const lately = (n) => `${n === 1 ? 'once' : `${n} times`} in the last 30 days`;
-const WAY_OUT = 'With an archive, restore it with `papo restore`. Without one, rescue the chat with `papo export --from-disk`';
+const WAY_OUT = 'Rescue the chat with `papo export --from-disk`, from all disks and, if there is an archive, from a restored copy of it';
 const RESTART = 'read its log, and restart it. On one machine, restart Papo';
 const ACCEPT = 'if the date is right, nothing needs doing, and `papo clock accept` ends the wait. Otherwise correct the clock before then';
 const START_ARCHIVER = 'start `papo archive` for it, or give it up with `papo archives retire`';

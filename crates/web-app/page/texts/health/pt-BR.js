@@ -11,7 +11,7 @@ const entries = (n) => (n === 1 ? '1 registro' : `${n.toLocaleString('pt-BR')} r
 const fileCount = (n) => (n === 1 ? '1 arquivo' : `${n.toLocaleString('pt-BR')} arquivos`);
 /** @param {number} n */
 const lately = (n) => `${n === 1 ? 'uma vez' : `${n} vezes`} nos últimos 30 dias`;
-const WAY_OUT = 'Com um arquivamento, restaure-o com `papo restore`. Sem ele, resgate o chat com `papo export --from-disk`';
+const WAY_OUT = 'Resgate o chat com `papo export --from-disk`, a partir de todos os discos e, se houver um arquivamento, de uma cópia restaurada dele';
 const RESTART = 'leia o log dele e reinicie-o. Em uma só máquina, reinicie o Papo';
 const ACCEPT = 'se a data está certa, não é preciso fazer nada, e `papo clock accept` encerra a espera. Se não, acerte o relógio antes disso';
 const START_ARCHIVER = 'inicie `papo archive` para ele, ou desista dele com `papo archives retire`';
