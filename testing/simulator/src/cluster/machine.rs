@@ -1,6 +1,7 @@
 //! Faults of the one machine on which all servidores run: its clock, and whatever harms its files.
 
 use papo_chat::ChunkId;
+use papo_protocol::log::Payload;
 use papo_protocol::operation::AcceptClock;
 use papo_protocol::{Availability, Operation, SESSION_LIFETIME};
 
@@ -15,12 +16,22 @@ impl Cluster {
         self.reference_log.is_one_machine = true;
     }
 
+    /// Whether the log says so. It misses a correction that no coordinator has had the time to commit.
+    fn logged_clock_is_behind(&self) -> bool {
+        let offset = self.reference_log.entries().iter().rev().find_map(|entry| match entry.payload {
+            Payload::Clock(reading) => Some(reading.offset),
+            _ => None,
+        });
+        offset.is_some_and(|offset| offset < -HOUR / 2)
+    }
+
     /// Makes all wall clocks wrong by `nanos`. 0 corrects them.
     pub fn set_clock_error(&mut self, nanos: i64) {
         let before = std::mem::replace(&mut self.clock_error, nanos);
         self.was_clock_ahead |= nanos > 0;
         // A further step back counts too, because a late reading of a peer's clock can split its correction in two.
-        self.has_clock_wandered |= before < 0 && nanos != before && nanos != 0;
+        let was_behind = before < 0 || self.logged_clock_is_behind();
+        self.has_clock_wandered |= was_behind && nanos != before && nanos != 0;
         self.move_all_clocks(nanos - before);
         self.age_letters(-nanos);
         match nanos {
