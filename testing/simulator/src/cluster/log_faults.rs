@@ -84,7 +84,7 @@ impl Cluster {
                 }
             }
             LogDamage::Entries(count) => {
-                (0..count).for_each(|_| content.damage(self.draw_place(&mut rng), RowState::Unreadable))
+                (0..count).for_each(|_| content.damage(self.draw_place(&mut rng), RowState::Unreadable));
             }
             LogDamage::Page(count) => {
                 let first = self.draw_place(&mut rng);
