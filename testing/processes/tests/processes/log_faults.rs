@@ -69,10 +69,10 @@ impl Chat {
     }
 
     /// After an election, a servidor may drop an entry, which takes the pages before it into the WAL for some seconds.
-    fn wait_for_rows(&self, servidor: &str, numbers: impl IntoIterator<Item = usize> + Clone) {
+    fn wait_for_rows(&self, servidor: &str, numbers: &[usize]) {
         until("the messages are in log.db", PATIENCE, || {
             let log = self.log(servidor);
-            numbers.clone().into_iter().all(|number| log.has_row(self.indices[number])).then_some(())
+            numbers.iter().all(|number| log.has_row(self.indices[*number])).then_some(())
         });
     }
 
@@ -81,7 +81,7 @@ impl Chat {
     fn damage(&mut self, servidor: &str, rows: &[(usize, RowDamage)]) {
         let is_running = self.cluster.process(servidor).is_running();
         if is_running {
-            self.wait_for_rows(servidor, rows.iter().map(|(number, _)| *number));
+            self.wait_for_rows(servidor, &rows.iter().map(|(number, _)| *number).collect::<Vec<_>>());
             self.cluster.process(servidor).stop();
         }
         let log = self.log(servidor);
@@ -239,7 +239,7 @@ fn two_servidores_get_back_a_cut_end_and_a_lost_wal() {
     chat.messages.send("só no WAL").expect("it is allowed");
     chat.wait_until_stored();
     chat.cluster.assert_alike();
-    chat.wait_for_rows("servidor-3", [12]);
+    chat.wait_for_rows("servidor-3", &[12]);
     for servidor in SERVIDORES {
         chat.cluster.process(servidor).kill9();
     }
