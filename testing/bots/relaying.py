@@ -42,13 +42,19 @@ def outage(checks: Checks, bot: Bot) -> None:
 
 
 def failures(checks: Checks, bot: Bot) -> None:
-    publish(bot, "hang on an event", "unknown", "fail", "after the failures")
+    publish(bot, "hang on an event", "unknown", "a long page", "fail", "after the failures")
     wait_for(bot, "after the failures")
     wait_for(bot, "fail", times=2)
     retries = [(request["text"], *request["retry"]) for request in requests_to(bot) if any(request["retry"])]
     checks.that("only the failed event is repeated, with Slack's headers", retries[:1] == [("fail", "1", "http_error")], retries)
     run_command(bot, "fail")
     bot.wait_for_ephemeral("The app has failed")
+
+
+def long_answer(checks: Checks, bot: Bot, relay: Relay) -> None:
+    run_command(bot, "quotes")
+    bot.wait_for_ephemeral("The app's answer is too long")
+    checks.that("an answer that is too long only as JSON fails, and the log says why", "500 KiB" in relay.log.read_text())
 
 
 def killed_relay(checks: Checks, bot: Bot, relay: Relay) -> None:
@@ -60,7 +66,8 @@ def killed_relay(checks: Checks, bot: Bot, relay: Relay) -> None:
     bot.wait_for_ephemeral("did release")
     wait_for(bot, "hang on an event", times=2)
     commands = [request["text"] for request in requests_to(bot) if request["path"] == "/commands"]
-    checks.that("a killed relay repeats an unanswered event, but no command", commands == ["fail", "hang on a command", "release"], commands)
+    expected = ["fail", "quotes", "hang on a command", "release"]
+    checks.that("a killed relay repeats an unanswered event, but no command", commands == expected, commands)
 
 
 def crashes(checks: Checks, bot: Bot, relay: Relay) -> None:
@@ -79,6 +86,7 @@ def check(checks: Checks, papo: str, person: Person, gateway: Gateway, port: str
             bot.wait_for_connection()
             outage(checks, bot)
             failures(checks, bot)
+            long_answer(checks, bot, relay)
             killed_relay(checks, bot, relay)
             crashes(checks, bot, relay)
             relay.stop()

@@ -234,3 +234,14 @@ test('whatever tabs write, lose and close, each message takes effect once, in or
     assert.deepEqual([[...effects.values()], shelf.length], [written, 0], `run ${run}`);
   }
 });
+
+test('a request that the gateway would not read fails by itself', async () => {
+  const connection = open();
+  gateway.accept();
+  const long = 'é'.repeat(300_000);
+  const write = connection.write('publish', { channel: 'geral', message: long });
+  connection.write('publish', { channel: 'outro', message: 'oi' });
+  await assert.rejects(connection.ask('search', { query: long }), { reason: 'too_large' });
+  assert.equal(connection.outbox.find(write.request.request_id).failure.reason, 'too_large');
+  assert.deepEqual(gateway.requests.map(({ message }) => message), ['oi']);
+});

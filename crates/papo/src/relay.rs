@@ -22,8 +22,8 @@ use tokio::sync::watch;
 /// 1`. After another status, or 30 seconds without one, it comes again with `X-Slack-Retry-Num`. An event during which the app goes
 /// down four times is skipped, and logged.
 ///
-/// Commands and interactions overtake events, and are posted at most once, within two minutes. The app's response may have 500 KiB. If
-/// the app fails on a command or a form, the person is told.
+/// Commands and interactions overtake events, and are posted at most once, within two minutes. The app's response may have 500 KiB
+/// as JSON. If it is longer, or the app fails on a command or a form, the person is told.
 ///
 /// Exit codes: 0 stopped on request, 64 usage, 78 a variable is missing, Papo refuses the token, or the app refuses the signature at
 /// the start.

@@ -52,7 +52,12 @@ impl App {
             502..=504 => Err(Problem::App(answer.status().to_string())),
             // Many handlers of commands do not know `ssl_check`, and fail on it.
             _ if self.addresses.no_events => Ok(()),
-            200..300 if String::from_utf8_lossy(answer.body()).contains(&challenge) => Ok(()),
+            200..300
+                if String::from_utf8_lossy(answer.body().as_deref().unwrap_or_default())
+                    .contains(&challenge) =>
+            {
+                Ok(())
+            }
             _ => Err(Problem::Challenge(answer.status())),
         }
     }
@@ -61,7 +66,7 @@ impl App {
         &self,
         envelope: &Envelope,
         patience: Duration,
-    ) -> Result<Response<Bytes>, NoAnswer> {
+    ) -> Result<Response<Option<Bytes>>, NoAnswer> {
         let mut payload = envelope.payload.clone();
         if let Some(fields) = payload.as_object_mut() {
             fields.insert("token".to_owned(), self.verification_token.as_str().into());
@@ -83,7 +88,12 @@ impl App {
         self.send(head, body, patience).await
     }
 
-    async fn send(&self, head: Builder, body: Body, patience: Duration) -> Result<Response<Bytes>, NoAnswer> {
+    async fn send(
+        &self,
+        head: Builder,
+        body: Body,
+        patience: Duration,
+    ) -> Result<Response<Option<Bytes>>, NoAnswer> {
         let (media_type, body) = match body {
             Body::Json(value) => ("application/json", value.to_string()),
             Body::Form(fields) => ("application/x-www-form-urlencoded", form(&fields)),

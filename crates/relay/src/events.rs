@@ -101,7 +101,7 @@ impl<'a> Events<'a> {
 }
 
 /// Bolt for Python answers 404 to an event that it has no listener for.
-fn is_unwanted(answer: &Response<Bytes>) -> bool {
+fn is_unwanted(answer: &Response<Option<Bytes>>) -> bool {
     answer.status() == StatusCode::NOT_FOUND
         || answer.headers().get("X-Slack-No-Retry").is_some_and(|value| value == "1")
 }

@@ -58,7 +58,9 @@ impl Gateway {
             .fetch(self.post("apps.connections.open"), body, PATIENCE)
             .await
             .map_err(Problem::gateway)?;
-        let answer: Value = serde_json::from_slice(response.body()).unwrap_or_default();
+        let status = response.status();
+        let answer: Value =
+            serde_json::from_slice(&response.into_body().unwrap_or_default()).unwrap_or_default();
         // Behind a proxy, the gateway may be wrong about its own scheme and prefix.
         if let Some((_, method)) = answer["url"].as_str().and_then(|url| url.rsplit_once("/api/")) {
             return Ok(format!("{}/{method}", self.api));
@@ -66,7 +68,7 @@ impl Gateway {
         Err(match answer["error"].as_str() {
             Some(word) if TOKEN_ERRORS.contains(&word) => Problem::Token(word.to_owned()),
             Some(word) => Problem::gateway(word),
-            None => Problem::gateway(response.status()),
+            None => Problem::gateway(status),
         })
     }
 

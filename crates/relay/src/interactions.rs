@@ -13,7 +13,9 @@ use crate::PAUSE;
 use crate::app::App;
 use crate::envelope::{Envelope, Kind};
 use crate::gateway::Gateway;
-use crate::web::NoAnswer;
+use crate::web::{MAX_ANSWER, NoAnswer};
+
+const TOO_LONG: &str = "the answer exceeds 500 KiB as JSON";
 
 struct Attempt {
     deadline: Instant,
@@ -77,10 +79,12 @@ async fn run(
     }
     let cause = loop {
         match app.post(&envelope, deadline.checked_duration_since(Instant::now())?).await {
-            Ok(answer) if answer.status().is_success() => match payload(&envelope, answer.body()) {
-                Some(payload) => return Some(payload),
-                None => break "invalid JSON".to_owned(),
-            },
+            Ok(answer) if answer.status().is_success() => {
+                match payload(&envelope, answer.body().as_deref()) {
+                    Ok(payload) => return Some(payload),
+                    Err(cause) => break cause.to_owned(),
+                }
+            }
             Ok(answer) => break format!("HTTP {}", answer.status().as_u16()),
             Err(NoAnswer::NotSent(_)) => sleep(PAUSE).await,
             Err(error) => break error.to_string(),
@@ -92,6 +96,9 @@ async fn run(
         "The app has failed on an interaction. / O app falhou em uma interação."
     );
     match envelope.kind {
+        Kind::SlashCommands if cause == TOO_LONG => {
+            Some(json!({ "text": "A resposta do app é longa demais.\nThe app's answer is too long." }))
+        }
         Kind::SlashCommands => {
             Some(json!({ "text": "O app falhou neste comando.\nThe app has failed on this command." }))
         }
@@ -104,10 +111,20 @@ async fn run(
     }
 }
 
+/// Returns what the acknowledgement carries, or why the answer cannot be used.
+fn payload(envelope: &Envelope, body: Option<&[u8]>) -> Result<Value, &'static str> {
+    if !envelope.accepts_response_payload {
+        return Ok(Value::Null);
+    }
+    let payload = parse(envelope, body.ok_or(TOO_LONG)?).ok_or("invalid JSON")?;
+    // Escapes can make a text six times as long.
+    if payload.to_string().len() > MAX_ANSWER { Err(TOO_LONG) } else { Ok(payload) }
+}
+
 /// Returns `None` for broken JSON. Frameworks send texts such as `OK` for an empty answer.
-fn payload(envelope: &Envelope, body: &[u8]) -> Option<Value> {
+fn parse(envelope: &Envelope, body: &[u8]) -> Option<Value> {
     let body = body.trim_ascii();
-    if !envelope.accepts_response_payload || body.is_empty() {
+    if body.is_empty() {
         return Some(Value::Null);
     }
     match serde_json::from_slice(body) {

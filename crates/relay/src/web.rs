@@ -4,13 +4,13 @@ use std::time::Duration;
 
 use http::Response;
 use http::request::Builder;
-use http_body_util::{BodyExt, Limited};
+use http_body_util::{BodyExt, LengthLimitError, Limited};
 use hyper::body::{Bytes, Incoming};
 use papo_https::{Client, Options, Roots};
 use tokio::time::timeout;
 
 /// With its envelope, an answer must fit into the 512 KiB that a gateway takes.
-const MAX_ANSWER: usize = 500 * 1024;
+pub(crate) const MAX_ANSWER: usize = 500 * 1024;
 
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum NoAnswer {
@@ -49,18 +49,22 @@ impl Web {
         })
     }
 
-    /// Sends a request, and reads the whole answer.
+    /// Sends a request, and reads the whole answer. Its body is `None` if it is too long.
     pub(crate) async fn fetch(
         &self,
         head: Builder,
         body: String,
         patience: Duration,
-    ) -> Result<Response<Bytes>, NoAnswer> {
+    ) -> Result<Response<Option<Bytes>>, NoAnswer> {
         let (head, body) = self.send(head, body, patience).await?.into_parts();
         let read = timeout(patience, Limited::new(body, MAX_ANSWER).collect())
             .await
             .map_err(|_| NoAnswer::Timeout)?;
-        let body = read.map_err(|error| NoAnswer::Broken(error.to_string()))?;
-        Ok(Response::from_parts(head, body.to_bytes()))
+        let body = match read {
+            Ok(body) => Some(body.to_bytes()),
+            Err(error) if error.is::<LengthLimitError>() => None,
+            Err(error) => return Err(NoAnswer::Broken(error.to_string())),
+        };
+        Ok(Response::from_parts(head, body))
     }
 }

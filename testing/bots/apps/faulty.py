@@ -25,7 +25,8 @@ class Handler(BaseHTTPRequestHandler):
             released.wait()
         self.send_response_only({"fail": 500, "unknown": 404}.get(text, 200))
         self.end_headers()
-        self.wfile.write(body.get("challenge", f"did {text}").encode())
+        long_answers = {"quotes": '"' * 300_000, "a long page": "x" * 600_000}
+        self.wfile.write(body.get("challenge", long_answers.get(text, f"did {text}")).encode())
 
 
 ThreadingHTTPServer(("127.0.0.1", int(os.environ["PORT"])), Handler).serve_forever()

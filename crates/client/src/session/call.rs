@@ -8,6 +8,7 @@ use papo_protocol::clock::Instant;
 use papo_protocol::log::{Index, Name};
 use papo_protocol::query::Query;
 use papo_protocol::wire::Secret;
+use papo_protocol::wire::limits::VIEW_REQUEST_BYTES;
 use papo_protocol::wire::reply::{Failure, Reason};
 use papo_protocol::wire::request::{Body, Request};
 
@@ -102,6 +103,14 @@ impl Call {
 }
 
 impl<P> Call<P> {
+    /// The bytes to send. Of a request that is too long, a broker needs only enough to refuse it. At megabytes it would drop the
+    /// connection instead, with all other requests on it.
+    pub(super) fn payload(&self) -> Vec<u8> {
+        let mut payload = self.request.encode();
+        payload.truncate(VIEW_REQUEST_BYTES + 1);
+        payload
+    }
+
     pub(super) fn new(purpose: P, mut request: Request, deadline: Option<Instant>) -> Self {
         let service = request.extras.asked_as.take().unwrap_or_else(|| request.service().without_alias());
         Self {

@@ -544,7 +544,7 @@ impl Session {
     fn send(&mut self, now: Now, id: CallId) {
         let call = self.calls.get_mut(id).expect("only calls in flight are sent");
         let attempt = call.attempt(now.instant, self.options.timing.retry);
-        let payload = call.request.encode();
+        let payload = call.payload();
         self.pulse.asked(now.instant);
         self.out.push_back(Output::Send { call: id, attempt, payload });
     }

@@ -77,7 +77,7 @@ impl StatelessCalls {
                 continue;
             }
             call.attempt(now.instant, Timing::default().retry);
-            let attempt = Attempt { call: id, last_way: call.purpose.way, payload: call.request.encode() };
+            let attempt = Attempt { call: id, last_way: call.purpose.way, payload: call.payload() };
             self.put(id, call);
             return Some(attempt);
         }
@@ -140,6 +140,7 @@ mod tests {
     use papo_protocol::clock::WallTime;
     use papo_protocol::operation::{Logout, OperationReply, UploadChunk};
     use papo_protocol::wire::Service;
+    use papo_protocol::wire::limits::REFUSED_BYTES;
     use papo_protocol::wire::reply::Answer;
     use papo_protocol::wire::request::Body;
 
@@ -187,6 +188,18 @@ mod tests {
         assert_eq!((second.payload, second.last_way), (first.payload, Some(3)));
         assert!(calls.poll(at(9001)).is_none());
         assert_eq!((reason(&replies), calls.next_deadline()), (Some(Reason::Unknown), None));
+    }
+
+    #[test]
+    fn a_huge_request_is_sent_so_that_a_broker_refuses_it_and_keeps_the_connection() {
+        let mut calls = StatelessCalls::default();
+        let logout = Request::new(Body::Write(Logout::default().into()));
+        let request = Request { session: Some("x".repeat(REFUSED_BYTES)), ..logout };
+        calls.add(at(1), request, PATIENCE, OnReply(Box::new(drop)));
+        let payload = calls.poll(at(1)).unwrap().payload;
+        assert!(payload.len() <= REFUSED_BYTES);
+        let refusal = format!("{:?}", Request::decode(&payload).unwrap_err());
+        assert!(refusal.contains("Exceeded(Bytes("), "{refusal}");
     }
 
     #[test]

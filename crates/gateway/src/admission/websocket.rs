@@ -3,6 +3,8 @@
 //! The buffers of tungstenite grow to the largest message and never shrink, and every page fetches something large. So it gets whole
 //! frames to read, and is dropped after each message. Texts are sent from where they are, which is often one place for all pages.
 
+mod overflow;
+
 use std::future::poll_fn;
 use std::io::{self, Cursor, ErrorKind, IoSlice, Read, Write};
 use std::mem::MaybeUninit;
@@ -16,6 +18,7 @@ use tungstenite::protocol::frame::coding::{CloseCode, Control, Data, OpCode};
 use tungstenite::protocol::{CloseFrame, Role, WebSocketConfig, WebSocketContext};
 use tungstenite::{Error, Message, Utf8Bytes};
 
+use self::overflow::{Next, Overflow};
 use crate::memory::figures::{COPIES, FREE_INPUT, UNSENT};
 use crate::memory::{Held, Lease};
 
@@ -23,6 +26,14 @@ use crate::memory::{Held, Lease};
 const REQUEST: usize = 512 * 1024;
 /// The most bytes of one read.
 const READ: usize = 2 * 1024;
+
+/// What the other side has sent.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) enum Received {
+    Message(Message),
+    /// The beginning of a message that is too long. The rest is discarded.
+    TooLong(Vec<u8>),
+}
 
 /// The server's end of a WebSocket.
 pub(crate) struct WebSocket<S> {
@@ -39,6 +50,8 @@ pub(crate) struct WebSocket<S> {
     held: Held,
     /// What was wrong with the message that has ended the connection.
     fault: Option<CloseCode>,
+    /// Without it, a message that is too long ends the connection.
+    overflow: Option<Box<Overflow>>,
 }
 
 impl<S: AsyncRead + AsyncWrite + Unpin> WebSocket<S> {
@@ -51,17 +64,27 @@ impl<S: AsyncRead + AsyncWrite + Unpin> WebSocket<S> {
             fragments: 0,
             held: lease.hold(0),
             fault: None,
+            overflow: None,
         }
     }
 
     /// Waits for a text or a binary message. Returns `None` if the connection is closed or broken. Cancelling it loses nothing.
     pub(crate) fn receive(&mut self) -> impl Future<Output = Option<Message>> {
-        poll_fn(|context| self.poll_message(context, false))
+        poll_fn(|context| {
+            loop {
+                match ready!(self.poll_message(context)) {
+                    Some(Received::Message(Message::Pong(_)) | Received::TooLong(_)) => {}
+                    Some(Received::Message(message)) => return Poll::Ready(Some(message)),
+                    None => return Poll::Ready(None),
+                }
+            }
+        })
     }
 
-    /// The same, but it also returns the answers to [`WebSocket::ping`].
-    pub(crate) fn receive_with_pongs(&mut self) -> impl Future<Output = Option<Message>> {
-        poll_fn(|context| self.poll_message(context, true))
+    /// The same, but it also returns the answers to [`WebSocket::ping`], and the connection outlasts messages that are too long.
+    pub(crate) fn receive_anything(&mut self) -> impl Future<Output = Option<Received>> {
+        self.overflow.get_or_insert_default();
+        poll_fn(|context| self.poll_message(context))
     }
 
     pub(crate) async fn ping(&mut self, payload: &str) -> io::Result<()> {
@@ -138,27 +161,39 @@ impl<S: AsyncRead + AsyncWrite + Unpin> WebSocket<S> {
         tokio::io::copy(&mut self.stream, &mut tokio::io::sink()).await.map(drop)
     }
 
-    fn poll_message(&mut self, context: &mut Context<'_>, wants_pongs: bool) -> Poll<Option<Message>> {
-        loop {
-            self.fault = match ready!(self.poll_receive(context)) {
-                Ok(Message::Pong(_)) if !wants_pongs => continue,
-                Ok(message) => return Poll::Ready(Some(message)),
-                Err(Error::Capacity(_)) => Some(CloseCode::Size),
-                Err(Error::Utf8(_)) => Some(CloseCode::Invalid),
-                Err(Error::Protocol(_)) => Some(CloseCode::Protocol),
-                Err(_) => None,
-            };
-            return Poll::Ready(None);
-        }
+    fn poll_message(&mut self, context: &mut Context<'_>) -> Poll<Option<Received>> {
+        self.fault = match ready!(self.poll_receive(context)) {
+            Ok(received) => return Poll::Ready(Some(received)),
+            Err(Error::Capacity(_)) => Some(CloseCode::Size),
+            Err(Error::Utf8(_)) => Some(CloseCode::Invalid),
+            Err(Error::Protocol(_)) => Some(CloseCode::Protocol),
+            Err(_) => None,
+        };
+        Poll::Ready(None)
     }
 
-    fn poll_receive(&mut self, context: &mut Context<'_>) -> Poll<Result<Message, Error>> {
+    fn poll_receive(&mut self, context: &mut Context<'_>) -> Poll<Result<Received, Error>> {
         loop {
             self.charge();
             // Nothing is read while a pong waits, so they cannot pile up.
             ready!(self.poll_output(context))?;
             ready!(Pin::new(&mut self.stream).poll_flush(context))?;
-            let Some(length) = whole_frame(&self.input)? else {
+            let next = match &mut self.overflow {
+                Some(overflow) => {
+                    overflow.discard(&mut self.input, REQUEST.saturating_sub(self.fragments))?
+                }
+                None => Next::Frame,
+            };
+            let length = match next {
+                Next::Frame => whole_frame(&self.input)?,
+                Next::Unknown => None,
+                Next::TooLong(beginning) => {
+                    self.protocol = None;
+                    self.fragments = 0;
+                    return Poll::Ready(Ok(Received::TooLong(beginning)));
+                }
+            };
+            let Some(length) = length else {
                 let mut space = [MaybeUninit::uninit(); READ];
                 let mut buffer = ReadBuf::uninit(&mut space);
                 ready!(Pin::new(&mut self.stream).poll_read(context, &mut buffer))?;
@@ -167,7 +202,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin> WebSocket<S> {
                 continue;
             };
             if let Some(message) = self.take_frame(length)? {
-                return Poll::Ready(Ok(message));
+                return Poll::Ready(Ok(Received::Message(message)));
             }
         }
     }
@@ -343,8 +378,43 @@ mod tests {
         ]
     }
 
+    /// Returns all that a bot's connection makes of the bytes, and the most that it held of them.
+    fn receive_all(bytes: &[u8], step: usize) -> (Vec<Received>, usize) {
+        let ((mut bot, mut socket), mut all, mut held) = (connect(), Vec::new(), 0);
+        for chunk in bytes.chunks(step) {
+            now(bot.write_all(chunk));
+            while let Some(received) = socket.receive_anything().now_or_never() {
+                let Some(received) = received else { return (all, held) };
+                all.push(received);
+            }
+            held = held.max(socket.input.len() + socket.fragments);
+        }
+        (all, held)
+    }
+
+    #[test]
+    fn a_bot_loses_only_the_message_that_is_too_long() {
+        let text = ["start", &"é".repeat(REQUEST)].concat().into_bytes();
+        let (third, rest) = text.split_at(text.len() / 3);
+        let whole = frame(0x81, &text);
+        let in_fragments =
+            [frame(0x01, third), frame(0x00, rest), frame(0x89, b"ping"), frame(0x80, b"end")].concat();
+        for (long, step) in [(&whole, 100), (&whole, 70_000), (&in_fragments, 100), (&in_fragments, 70_000)] {
+            let (received, held) = receive_all(&[long.clone(), frame(0x81, b"next")].concat(), step);
+            let beginning = text[..overflow::BEGINNING].to_vec();
+            assert_eq!(received, [Received::TooLong(beginning), Received::Message(Message::text("next"))]);
+            assert!(held <= REQUEST, "{held}");
+        }
+    }
+
     proptest! {
         #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
+
+        #[test]
+        fn what_a_bot_is_heard_to_say_does_not_depend_on_the_packets(pieces in vec(piece(), 0..8), step in 1..500usize) {
+            let bytes = pieces.concat();
+            prop_assert_eq!(receive_all(&bytes, step).0, receive_all(&bytes, usize::MAX).0);
+        }
 
         #[test]
         fn any_bytes_are_read_and_answered_as_by_tungstenite(pieces in vec(piece(), 0..8), step in 1..500usize) {

@@ -17,6 +17,8 @@ const ANSWER_DEADLINE = 20_000;
 const RETRY = 1500;
 /** A `withdraw` that is refused so often is given up. Fewer refusals may be those of the write, which has the same id. */
 const MOST_REFUSALS = 4;
+/** A gateway closes the socket at a longer request, which would then be repeated for ever. */
+const MOST_BYTES = 512 * 1024;
 
 /** The operations that this page can show, and its events that cluster version 1 lacks. A gateway sends it no others. */
 export const UNDERSTANDS = {
@@ -386,8 +388,13 @@ export class Connection {
     for (const [request_id, { isOnce }] of this.#asked) if (isOnce) this.#settleAsked({ event: 'answer', request_id, reason: 'offline' });
   }
 
-  /** @param {object} request */
+  /** @param {{request_id?: string, [key: string]: unknown}} request */
   #send(request) {
-    this.#link.send(request);
+    const { request_id } = request;
+    if (request_id && new TextEncoder().encode(JSON.stringify(request)).length > MOST_BYTES) {
+      queueMicrotask(() => this.#hear({ event: 'answer', request_id, outcome: 'refused', reason: 'too_large' }));
+    } else {
+      this.#link.send(request);
+    }
   }
 }

@@ -66,6 +66,7 @@ const errors = {
   invalid_session: 'Your session has ended: it expired, the password was changed, you or an administrator ended it, or the account was deactivated. Log in again.',
   unavailable: 'The chat did not answer. Try again in a few seconds.',
   not_ordered: 'The chat has no majority of servers right now. Nothing was stored; try again in a while.',
+  too_large: 'That is too long to be sent. Shorten it, or send it as a file.',
   bad_request: 'The chat does not accept that. Check what you wrote.',
   channel_exists: 'That name is not available for a channel. Choose another one.',
   no_such_channel: 'There is no such channel.',

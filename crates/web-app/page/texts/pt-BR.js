@@ -111,6 +111,7 @@ const errors = {
   too_many_pages: 'Há páginas demais deste chat abertas na sua rede. Fechar uma ajuda.',
   intercepted: 'Quem respondeu não foi o chat, e sim um proxy ou a página de entrada de uma rede. Recarregue a página.',
   bug: 'Este pedido esbarrou em um defeito do Papo. Avise quem opera o chat.',
+  too_large: 'Isso é longo demais para ser enviado. Encurte o texto, ou envie-o como arquivo.',
   other: 'Não deu certo. Tente de novo.',
 };
 

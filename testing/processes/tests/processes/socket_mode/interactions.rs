@@ -87,6 +87,23 @@ fn a_command_is_answered_in_private_unless_the_bot_may_and_wants_to_post() {
 }
 
 #[test]
+fn an_answer_that_is_too_long_fails_only_its_own_command() {
+    let chat = Chat::start();
+    let mut socket = chat.connect();
+    let mut ana = chat.watch();
+    for (text, answer, shown) in
+        [("long", "x".repeat(600_000), "too long"), ("short", "done".to_owned(), "done")]
+    {
+        chat.ask("run_command", &json!({ "channel": "ops", "name": "deploy", "text": text }));
+        let command = socket.read();
+        assert_eq!(command["payload"]["text"], text);
+        socket.acknowledge(&command, &json!({ "text": answer }));
+        assert!(ana.event("ephemeral")["message"].as_str().unwrap().contains(shown));
+    }
+    chat.wait_for_status(true, 0);
+}
+
+#[test]
 fn a_press_brings_the_stored_value_and_can_replace_its_message() {
     let chat = Chat::start();
     let ts = chat

@@ -26,7 +26,7 @@ use super::in_flight::InFlight;
 use super::interactions::Awaited;
 use super::pages::{self, Context, Page, Repeated, WARM_UP};
 use super::retries::Cause;
-use crate::admission::websocket::WebSocket;
+use crate::admission::websocket::{Received, WebSocket};
 use crate::feed::{BotItem, EventKey, Shift, size_as_json};
 use crate::memory::{Held, Lease};
 use crate::routes::slack::call::Caller;
@@ -159,7 +159,7 @@ impl Connection {
         let mut repeated = pin!(Fuse::terminated());
         loop {
             tokio::select! {
-                message = self.socket.receive_with_pongs() => self.hear(message.ok_or(End::Gone)?).await?,
+                message = self.socket.receive_anything() => self.hear(message.ok_or(End::Gone)?).await?,
                 page = pages.next() => self.take(page.ok_or(End::Refresh)?).await?,
                 changed = shifts.changed() => {
                     changed.map_err(|_| End::Refresh)?;
@@ -205,7 +205,7 @@ impl Connection {
             json!({ "type": "disconnect", "reason": "refresh_requested", "debug_info": debug_info() });
         self.send(&[disconnect.to_string()]).await?;
         while self.in_flight.ping_due().is_some() {
-            let message = self.socket.receive().await.ok_or(End::Gone)?;
+            let message = self.socket.receive_anything().await.ok_or(End::Gone)?;
             self.hear(message).await?;
         }
         Ok(())
@@ -226,14 +226,19 @@ impl Connection {
         timeout(SILENCE, self.socket.ping(&payload)).await.ok().and_then(Result::ok).ok_or(End::Gone)
     }
 
-    async fn hear(&mut self, message: Message) -> Result<(), End> {
+    async fn hear(&mut self, received: Received) -> Result<(), End> {
         self.last_heard = self.began.elapsed();
-        let Message::Pong(payload) = message else {
-            self.acknowledge(&message.into_data());
-            return Ok(());
-        };
+        match received {
+            Received::Message(Message::Pong(payload)) => return self.hear_pong(&payload).await,
+            Received::Message(message) => self.acknowledge(&message.into_data()),
+            Received::TooLong(beginning) => self.refuse_answer(&String::from_utf8_lossy(&beginning)),
+        }
+        Ok(())
+    }
+
+    async fn hear_pong(&mut self, payload: &[u8]) -> Result<(), End> {
         let ping =
-            str::from_utf8(&payload).ok().and_then(|nanos| nanos.parse().ok()).map(Duration::from_nanos);
+            str::from_utf8(payload).ok().and_then(|nanos| nanos.parse().ok()).map(Duration::from_nanos);
         let Some(ping) = ping.filter(|ping| *ping <= self.last_ping) else { return Ok(()) };
         self.in_flight.pong(ping);
         match self.held_page.take_if(|held| held.since <= ping) {
@@ -252,7 +257,25 @@ impl Connection {
         let Ok(Acknowledgement { envelope_id, payload, failed }) = serde_json::from_slice(text) else {
             return;
         };
-        let Some((number, key)) = envelope_id.strip_prefix(&self.prefix).map(parse_id) else { return };
+        let Some(id) = envelope_id.strip_prefix(&self.prefix) else { return };
+        if let Some(awaited) = self.settle(id, failed) {
+            let answer = payload.map(|payload| payload.get().to_owned());
+            self.answer(text.len(), awaited.acknowledged(self.caller.clone(), answer));
+        }
+    }
+
+    /// An acknowledgement that is too long still counts. Otherwise the command would come again, run again, and fail again.
+    fn refuse_answer(&mut self, beginning: &str) {
+        let Some((_, rest)) = beginning.split_once(&self.prefix) else { return };
+        let Some((id, _)) = rest.split_once('"') else { return };
+        if let Some(awaited) = self.settle(id, None) {
+            self.answer(0, awaited.too_long(self.caller.clone()));
+        }
+    }
+
+    /// Ends the flight of an envelope, and returns what waits for its answer.
+    fn settle(&mut self, id: &str, failed: Option<Cause>) -> Option<Awaited> {
+        let (number, key) = parse_id(id);
         let retries = &mut self.in_flight.retries;
         match (key, failed) {
             (Some(key), None) => retries.end(key),
@@ -260,12 +283,13 @@ impl Connection {
             (Some(key), Some(cause)) => retries.fail(key, cause, self.last_heard),
             (None, _) => {}
         }
-        let Some(number) = number else { return };
+        let number = number?;
         self.in_flight.acknowledge(number);
-        let Some(awaited) = self.awaited.remove(&number) else { return };
-        let answer = payload.map(|payload| payload.get().to_owned());
-        let kept = (self.lease.hold(text.len()), self.caller.web.limits.delay_exit());
-        let answering = awaited.acknowledged(self.caller.clone(), answer);
+        self.awaited.remove(&number)
+    }
+
+    fn answer(&self, bytes: usize, answering: impl Future<Output = ()> + Send + 'static) {
+        let kept = (self.lease.hold(bytes), self.caller.web.limits.delay_exit());
         tokio::spawn(async move {
             answering.await;
             drop(kept);

@@ -54,6 +54,19 @@ impl Awaited {
             tracing::info!(interaction, error = error.code(), "the answer of a bot to a form was not taken");
         }
     }
+
+    /// Tells the person that the bot's answer was too long to be read.
+    pub(super) async fn too_long(self, caller: Caller) {
+        tracing::info!("the answer of a bot was too long");
+        let Self::ResponseAction(interaction, _) = self else {
+            let answer =
+                json!({ "text": "A resposta do app é longa demais.\nThe app's answer is too long." });
+            return self.acknowledged(caller, Some(answer.to_string())).await;
+        };
+        if let Err(error) = answers::too_large(&caller, interaction).await {
+            tracing::info!(interaction, error = error.code(), "a form could not be kept open");
+        }
+    }
 }
 
 impl Translation<'_> {

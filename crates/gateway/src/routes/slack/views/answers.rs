@@ -12,7 +12,7 @@ use serde::Deserialize;
 use serde_json::json;
 use serde_json::value::RawValue;
 
-use super::content::{BOUNDS, Content, INVALID};
+use super::content::{BOUNDS, Content, Fault, INVALID};
 use super::show_view;
 use crate::admission::body::parse_in_turn;
 use crate::routes::slack::call::Caller;
@@ -39,6 +39,11 @@ pub(in crate::routes::slack) async fn submission(
         persist(|| keep_open(caller, interaction, INVALID)).await?;
     }
     answered
+}
+
+/// Ends a submission whose answer was too large to be read.
+pub(in crate::routes::slack) async fn too_large(caller: &Caller, interaction: Index) -> Result<(), Error> {
+    persist(|| keep_open(caller, interaction, Fault::TooLarge.problem())).await
 }
 
 /// The chat takes only the first answer to a submission, so this can be repeated.
