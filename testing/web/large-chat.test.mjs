@@ -169,3 +169,32 @@ test('a page that comes back checks all its lists in one request, and keeps thos
   assert.deepEqual([page.client.team.name, page.client.retention.days], ['Obras Lima', 30]);
   assert.deepEqual([page.open('handles').length, page.open('features').length], [1, 1]);
 });
+
+test('a page that comes back checks people, members and ids only within the next minute, but at once when it is shown again', async () => {
+  const page = await open();
+  const checks = ['people_updates', 'about', 'ids'];
+  const asked = () => checks.filter((service) => page.open(service).length);
+  const answerAll = async () => {
+    const answers = { people_updates: { people: [] }, about: { users: ['ana'], private: false }, ids: { ids: { users: [], channels: [] } } };
+    for (let round = 0; round < 4; round++) {
+      for (const service of checks) while (page.open(service).length) await page.answer(service, { ...answers[service], index: 110 });
+      await page.wait(1000);
+    }
+  };
+  page.client.show('#geral');
+  await answerAll();
+  page.gateway.socket.onclose({ code: 1006 });
+  await page.wait(300);
+  Math.random = () => 0.5;
+  page.gateway.socket.onopen();
+  page.gateway.tell({ event: 'login', user: 'ana' }, { event: 'joined', channel: 'geral' }, { event: 'caught_up', index: 110 });
+  await page.wait(29_000);
+  assert.deepEqual(asked(), []);
+  await page.wait(1000);
+  assert.deepEqual(asked(), checks);
+
+  await answerAll();
+  page.client.wake();
+  await page.wait(0);
+  assert.deepEqual(asked(), checks);
+});

@@ -213,6 +213,16 @@ test('the requests of an idle page open no socket while its gateway stalls', () 
   assert.deepEqual([network.probes, network.sockets.length], [0, 1]);
 });
 
+test('a lost connection is replaced at once, and only failed attempts are followed by longer pauses', () => {
+  network.roundTrip = 0;
+  network.condition = 'refusing';
+  network.sockets[0].onclose({ code: 1006 });
+  clock.tick(100);
+  assert.equal(network.sockets.length, 2);
+  clock.tick(2100);
+  assert.equal(network.sockets.length, 5);
+});
+
 test('typing does not hammer a gateway that refuses', () => {
   network.condition = 'refusing';
   network.sockets[0].onclose({ code: 1006 });

@@ -12,6 +12,8 @@ const NO_SESSION = 4401;
 const OPEN_DEADLINE = 10_000;
 /** After so many failed attempts, a page that was never connected says that it is offline. */
 const PATIENT_ATTEMPTS = 4;
+/** The longest pause after the loss of a connection that had caught up. A gateway lets the pages that arrive together take turns. */
+const FIRST_PAUSE = 100;
 const SHORTEST_PAUSE = 300;
 const LONGEST_PAUSE = 10_000;
 /** After an action, the next attempt begins at most this long after the last one began. */
@@ -65,6 +67,8 @@ export class Link {
   /** What has arrived of a long event. */
   #parts = '';
   #attempts = 0;
+  /** Whether a connection has caught up since the last pause. */
+  #hasWorked = false;
   #attemptedAt = 0;
   /** The number of attempts in a row that actions have ended. */
   #hurried = 0;
@@ -212,7 +216,7 @@ export class Link {
     }
     if (event.event === 'connected' || event.event === 'caught_up') this.#state = 'online';
     if (event.event === 'lost') this.#state = 'lost';
-    if (event.event === 'caught_up') this.#attempts = 0;
+    if (event.event === 'caught_up') [this.#attempts, this.#hasWorked] = [0, true];
     if (event.event === 'session_rejected') this.#isStopped = true;
     // Before the owner, so that the requests with which it reacts are not taken for actions.
     if (this.#socket) this.#liveness.heard(event);
@@ -266,10 +270,18 @@ export class Link {
   #pause() {
     clearTimeout(this.#timers.deadline);
     clearTimeout(this.#timers.pause);
+    this.#timers.pause = setTimeout(() => this.#attempt(), this.#nextPause());
+  }
+
+  /** Jitter: thousands of pages that lost the same gateway must not reconnect at the same moment. @returns {number} */
+  #nextPause() {
+    if (this.#hasWorked) {
+      this.#hasWorked = false;
+      return FIRST_PAUSE * Math.random();
+    }
     const longest = Math.min(LONGEST_PAUSE, SHORTEST_PAUSE * 2 ** this.#attempts);
     this.#attempts += 1;
-    // Jitter: thousands of pages that lost the same gateway must not reconnect at the same moment.
-    this.#timers.pause = setTimeout(() => this.#attempt(), longest * (0.5 + Math.random() / 2));
+    return longest * (0.5 + Math.random() / 2);
   }
 }
 

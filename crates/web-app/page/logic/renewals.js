@@ -7,8 +7,9 @@ import { lifetimeOf, spreadFor, staggered } from './long-lists.js';
 /**
  * What may have changed. After a `gap` it is anything: signals are not repeated after a lost connection, a restart may bring other flags,
  * and another role or cluster version gets other answers. `account` is the user's own, `memberships` are the user's channels, and `reach`
- * is whom a guest can see. At the `start`, the chat has listed its services, for which most first fetches wait.
- * @typedef {'gap' | 'start' | 'team' | 'people' | 'deletion' | 'account' | 'memberships' | 'reach' | 'emoji' | 'preferences'
+ * is whom a guest can see. At the `start`, the chat has listed its services, for which most first fetches wait. A `return` is a gap that
+ * all pages of a gateway may have together, and their messages should not wait behind what is merely checked.
+ * @typedef {'gap' | 'return' | 'start' | 'team' | 'people' | 'deletion' | 'account' | 'memberships' | 'reach' | 'emoji' | 'preferences'
  *   | 'scheduled'} Topic
  */
 /**
@@ -31,10 +32,10 @@ function copiesOf(client) {
   const { people, directory, deletedAccounts, channelDetails } = client;
   return [
     // The login asks for the first answers of these two.
-    { renew: () => people.hasAnswer && people.refresh(), on: ['account', 'reach'], spreadOn: ['people'], ...ROUTINE },
+    { renew: () => people.hasAnswer && people.refresh(), on: ['account', 'reach'], spreadOn: ['people', 'return'], ...ROUTINE },
     { renew: () => (directory.channels || directory.failure) && directory.refresh(), on: ['reach'], spreadOn: ['gap', 'team'], ...ROUTINE },
     { renew: () => deletedAccounts.refresh(), on: ['reach'], spreadOn: ['start', 'gap', 'deletion'], ...ROUTINE },
-    { renew: () => channelDetails.checkShown(), spreadOn: ['team'] },
+    { renew: () => channelDetails.checkShown(), spreadOn: ['team', 'return'] },
     { renew: () => channelDetails.checkGroups(), spreadOn: ['gap', 'deletion'] },
     { renew: () => client.preview.check(), every: WHILE_SHOWN },
     { renew: () => client.team.refresh(), on: ['start', 'team'], ...ROUTINE },
@@ -45,7 +46,7 @@ function copiesOf(client) {
     // These four hold names, which may have passed to another account or channel.
     { renew: () => client.preferences.refresh(), on: ['preferences', 'memberships'], spreadOn: ['deletion'] },
     { renew: () => client.scheduled.refresh(), on: ['start', 'scheduled'], spreadOn: ['deletion'] },
-    { renew: () => client.identities.outdate(), on: ['start'], spreadOn: ['deletion'] },
+    { renew: () => client.identities.outdate(), on: ['start'], spreadOn: ['deletion', 'return'] },
     { renew: () => client.accountNews.refresh(), on: ['start', 'account'], spreadOn: ['deletion'] },
     { renew: () => client.calls.refresh(), on: ['start', 'memberships'] },
     { renew: () => client.mail.refresh(), on: ['start'] },
@@ -105,7 +106,8 @@ export class Renewals {
 
   /** @param {ChatEvent} event any event of the connection */
   hear(event) {
-    if (event.event === 'caught_up' && !this.#hasBegun) {
+    if (event.event === 'caught_up') {
+      if (this.#hasBegun) return this.announce('gap', 'return');
       this.#hasBegun = true;
       for (const copy of this.#copies) this.#repeat(copy);
     }

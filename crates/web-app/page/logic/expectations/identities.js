@@ -41,7 +41,7 @@ export class Identities {
 
   /** @param {ChatEvent} event */
   hear({ event, service, reason, channel, user }) {
-    const { store } = this.#client;
+    const { connection, store } = this.#client;
     if (event === 'left' || event === 'caught_up') {
       this.#noteDrafts();
       for (const conversation of store.conversations.values()) if (!conversation.joined) conversation.identity = undefined;
@@ -49,7 +49,8 @@ export class Identities {
     if (PLACE_CHANGES.includes(reason)) this.outdate();
     // A channel may be replaced so fast that the user never seems to have left it.
     const isAdmitted = (event === 'member_joined' || service === 'invite') && user === this.#client.user;
-    if (isAdmitted || event === 'joined' || service === 'make_public') this.#doubt(`#${channel}`);
+    // A new connection repeats `joined` for each channel, and the renewals after it check them all.
+    if (isAdmitted || (event === 'joined' && !connection.isReturning) || service === 'make_public') this.#doubt(`#${channel}`);
     if (event === 'person') this.#doubt(`@${user}`);
   }
 
