@@ -7,6 +7,7 @@ use std::task::{Poll, Waker};
 use std::time::{Duration, Instant};
 
 use papo_client::{Event, RequestId, Shown, Signal};
+use papo_protocol::log::Index;
 
 use super::focus::{Focus, Need};
 use crate::memory::figures::{MOST_IF_SCARCE, MOST_OPEN, MOST_QUEUED};
@@ -92,6 +93,12 @@ impl Backlog {
         }
         let can_wait = need == Need::Later && state.queue.len() < MOST_PUT_OFF;
         let is_slow = !can_wait && now.duration_since(*state.behind_since.get_or_insert(now)) >= SLOW;
+        let reader = if shared_message(&event).is_some() {
+            // The reader's turn for this message may be far off, and the next message must be able to wake it sooner.
+            state.reader.clone()
+        } else {
+            state.reader.take_if(|_| !can_wait)
+        };
         let (holders, event) = match event {
             Event::Message(shown) => (Arc::strong_count(&shown.record), Queued::Message(shown)),
             other => (1, Queued::Other(Box::new(other))),
@@ -100,7 +107,7 @@ impl Backlog {
         let share = 2 * size_of::<Entry>() + if is_slow { size } else { size / holders };
         state.queue.push_back(Entry { event, size, share: self.hold(share) });
         state.queued += size;
-        Some((share, state.reader.take_if(|_| !can_wait)))
+        Some((share, reader))
     }
 
     /// From now on, drops or puts off the events that the page does not need at once.
@@ -117,6 +124,7 @@ impl Backlog {
                 return if state.has_overflowed { Poll::Ready(None) } else { Poll::Pending };
             };
             state.queued -= size;
+            state.reader = None;
             if state.queue.is_empty() {
                 (state.queue, state.behind_since) = Default::default();
             }
@@ -151,12 +159,22 @@ impl Backlog {
     }
 }
 
+/// The index of a record that all readers of its conversation get at the same moment.
+pub(super) fn shared_message(event: &Event) -> Option<Index> {
+    match event {
+        Event::Message(shown) if !shown.missed => Some(shown.record.index),
+        _ => None,
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use std::net::IpAddr;
 
     use futures::FutureExt;
-    use papo_client::{Answer, Answered, RequestOutcome, Service};
+    use papo_client::operation::Pin;
+    use papo_client::{Answer, Answered, ConversationName, Record, RequestOutcome, Service};
+    use papo_protocol::clock::{Lamport, WallTime};
 
     use super::*;
     use crate::memory::Pool;
@@ -205,6 +223,23 @@ mod tests {
         }
         assert!(backlog.next().now_or_never().is_none());
         assert_eq!((0..100).position(|_| wakes(person("bia"))), Some(MOST_PUT_OFF));
+    }
+
+    #[test]
+    fn each_message_can_wake_a_reader_until_that_reads() {
+        let backlog = backlog_in(&Pool::new(1 << 28));
+        let wakes = |index| {
+            let (time, clock, from) = (WallTime::UNIX_EPOCH, Lamport::default(), "ana".to_owned());
+            let operation = Pin::new(1, false).into();
+            let record = Arc::new(Record { index, time, clock, from, operation, request_id: None });
+            let to = ConversationName::Channel("geral".to_owned());
+            let event = Event::Message(Shown { record, to, missed: false, own: None });
+            backlog.push(event, 0, Instant::now()).is_some_and(|(_, reader)| reader.is_some())
+        };
+        assert!(backlog.next().now_or_never().is_none());
+        assert_eq!([2, 3].map(wakes), [true, true]);
+        assert!(backlog.next().now_or_never().is_some());
+        assert!(!wakes(4));
     }
 
     #[test]

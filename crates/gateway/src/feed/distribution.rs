@@ -14,8 +14,8 @@ use prometheus_client::metrics::counter::Counter;
 use serde::Serialize;
 use tokio::sync::oneshot;
 
-use super::backlog::Backlog;
-use super::handover::WebThread;
+use super::backlog::{Backlog, shared_message};
+use super::wakes::Wakes;
 use crate::memory::figures::BATCH;
 
 /// A channel's name and index in the positions of a session.
@@ -27,7 +27,7 @@ pub(crate) type Backlogs = Arc<Mutex<HashMap<SessionId, Arc<Backlog>>>>;
 pub(crate) struct Distribution {
     backlogs: Backlogs,
     too_slow: Counter,
-    web: WebThread,
+    wakes: Wakes,
     /// The bytes of the current batch.
     bytes: usize,
     /// Ends when the connections of the previous batch have had their turn.
@@ -37,18 +37,18 @@ pub(crate) struct Distribution {
 }
 
 impl Distribution {
-    pub(crate) fn new(backlogs: Backlogs, too_slow: Counter, web: WebThread) -> Self {
-        Self { backlogs, too_slow, web, bytes: 0, previous: None, measured: Default::default() }
+    pub(crate) fn new(backlogs: Backlogs, too_slow: Counter, wakes: Wakes) -> Self {
+        Self { backlogs, too_slow, wakes, bytes: 0, previous: None, measured: Default::default() }
     }
 
     pub(crate) fn deliver(&mut self, session: SessionId, event: Event) {
-        let size = self.size_of(&event);
+        let (size, message) = (self.size_of(&event), shared_message(&event));
         let backlogs = || self.backlogs.lock().unwrap_or_else(PoisonError::into_inner);
         let Some(backlog) = backlogs().get(&session).cloned() else { return };
         if let Some((bytes, reader)) = backlog.push(event, size, Instant::now()) {
             self.bytes += bytes;
             if let Some(reader) = reader {
-                self.web.run(|| reader.wake());
+                self.wakes.wake(message, reader);
             }
         } else {
             backlogs().remove(&session);
@@ -61,11 +61,8 @@ impl Distribution {
 
     fn end_batch(&mut self) {
         self.bytes = 0;
-        // The runtime runs tasks in the order in which they were woken.
-        let (done, batch) = oneshot::channel();
-        self.web.run(|| drop(tokio::spawn(async { done.send(()) })));
-        if let Some(previous) = self.previous.replace(batch) {
-            let _stopped = previous.blocking_recv();
+        if let Some(previous) = self.previous.replace(self.wakes.mark()) {
+            let _closed = previous.blocking_recv();
         }
     }
 

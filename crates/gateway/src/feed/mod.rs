@@ -22,6 +22,7 @@ mod pace;
 pub mod people;
 pub(crate) mod position;
 mod version;
+mod wakes;
 
 use self::arrivals::Arrivals;
 pub(crate) use self::arrivals::Turn;

@@ -24,6 +24,7 @@ use super::backlog::Backlog;
 use super::distribution::{Backlogs, Distribution};
 use super::handover::{self, WebThread};
 use super::version::KnownVersion;
+use super::wakes::Wakes;
 use crate::memory::{Held, Lease};
 
 /// Long intervals, since there are many sessions. The next message of a topic, or its tip, reveals missed messages earlier.
@@ -73,7 +74,7 @@ impl People {
         let too_slow =
             metrics.counter("too_slow", "Tabs disconnected for reading too slowly. They lose nothing");
         let (present, web) = (Backlogs::default(), WebThread::start(runtime));
-        let mut distribution = Distribution::new(Arc::clone(&present), too_slow, web.clone());
+        let mut distribution = Distribution::new(Arc::clone(&present), too_slow, Wakes::start(runtime));
         let version = KnownVersion::default();
         let heard = version.clone();
         let client = Client::start_with(context, chat, move |session, event| {

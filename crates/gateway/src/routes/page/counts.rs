@@ -19,6 +19,9 @@ use crate::feed::Found;
 
 /// How long changes are collected. A message reaches all its pages before their counts do.
 const COLLECTING: Duration = Duration::from_millis(150);
+/// The time between the counts of two pages that have got the same record. Sent together, they would hold up other messages as long as
+/// the record itself has.
+const BETWEEN_PAGES: Duration = Duration::from_micros(200);
 /// The shortest time between two reads, and the time until a failed one is repeated.
 const PAUSE: Duration = Duration::from_secs(1);
 const RETRY: Duration = Duration::from_secs(5);
@@ -277,6 +280,11 @@ impl Counts {
             }
             State::Known(known) => known,
         };
+        let delay = match &step {
+            // Each page that has yet to send the record holds it.
+            Step::Record(record, _) => COLLECTING + BETWEEN_PAGES * Arc::strong_count(record) as u32,
+            _ => COLLECTING,
+        };
         let (of, advance) = match step {
             Step::Record(record, _) if record.index <= self.index => return,
             // It moves the marker of somebody who was out. The session does not notice a short absence.
@@ -312,7 +320,8 @@ impl Counts {
             Advance::Unchanged => {}
             Advance::Changed => {
                 self.changed.insert(of);
-                self.due.get_or_insert_with(|| Instant::now() + COLLECTING);
+                let due = Instant::now() + delay;
+                self.due = Some(self.due.map_or(due, |earlier| earlier.min(due)));
             }
             Advance::Gap => self.forget(),
         }
@@ -370,7 +379,7 @@ fn change(
 
 #[cfg(test)]
 mod tests {
-    use papo_client::operation::{InviteToChannel, TransferChannel};
+    use papo_client::operation::{InviteToChannel, SendToChannel, TransferChannel};
     use papo_client::query::UnreadCounts;
     use papo_client::{Service, Shown};
     use papo_protocol::clock::{Lamport, WallTime};
@@ -434,6 +443,18 @@ mod tests {
                 );
             }
         }
+    }
+
+    #[test]
+    fn counts_wait_for_the_other_readers_of_a_message_unless_another_one_changes_them_too() {
+        let message = |index| happened(index, SendToChannel::new("cofre".into(), "oi".into()).into());
+        let to_everybody = vec![message(ANSWERED_AT + 1); 100_000];
+        let late = Instant::now() + BETWEEN_PAGES * 100_000;
+        let mut counts = counts_after(&[], &to_everybody[..1]);
+        let spread = counts.due();
+        assert!(spread > Some(late));
+        counts.hear(&message(ANSWERED_AT + 2), &Found::default());
+        assert!(counts.due() < spread);
     }
 
     #[test]
