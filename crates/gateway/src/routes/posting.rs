@@ -11,7 +11,7 @@ use papo_protocol::wire::reply::Reply;
 use papo_protocol::wire::request::{Body, Request};
 use papo_protocol::{ChatStart, Writing};
 use serde::Deserialize;
-use serde_json::Value;
+use serde_json::{Map, Value};
 
 use super::Web;
 use super::api::calls;
@@ -49,14 +49,23 @@ pub(super) struct Controls {
 }
 
 impl Additions {
-    /// Reads them from the JSON of a request of the page or the API.
+    /// Reads them from the JSON of a page's request.
     pub(super) fn read(request: &[u8]) -> Self {
-        let request = request.strip_prefix("\u{feff}".as_bytes()).unwrap_or(request);
-        let keys =
-            Bounds { keys: Some(&[PREVIEW_KEY, CHAT_KEY, CALL_KEY]), ..Bounds::REQUEST }.parse(request);
-        let chat = keys.as_ref().ok().and_then(|keys| chat_start(&keys[CHAT_KEY]));
-        let call = keys.as_ref().is_ok_and(|keys| keys[CALL_KEY] == true);
-        Self { chat, call, no_preview: !keys.is_ok_and(|keys| keys[PREVIEW_KEY] != false), ..Self::default() }
+        match (Bounds { keys: Some(&[PREVIEW_KEY, CHAT_KEY, CALL_KEY]), ..Bounds::REQUEST }).parse(request) {
+            Ok(Value::Object(keys)) => Self::of(&keys),
+            _ => Self { no_preview: true, ..Self::default() },
+        }
+    }
+
+    /// Takes them from the keys of a request.
+    pub(super) fn of(keys: &Map<String, Value>) -> Self {
+        let flag = |key| keys.get(key).and_then(Value::as_bool);
+        Self {
+            chat: keys.get(CHAT_KEY).and_then(chat_start),
+            call: flag(CALL_KEY) == Some(true),
+            no_preview: flag(PREVIEW_KEY) == Some(false),
+            ..Self::default()
+        }
     }
 
     pub(super) fn starts_call(&self, service: Service) -> bool {

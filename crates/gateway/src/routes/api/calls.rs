@@ -62,7 +62,9 @@ pub(super) async fn answer(
     body: &[u8],
 ) -> Result<Response, Refused> {
     let headers = &head.headers;
-    let data = data(headers, body);
+    let given = keys(body);
+    let is_plain = given.as_ref().is_ok_and(|given| warnings::is_plain_message(service, given));
+    let data = given.and_then(|given| data_of(headers, given));
     let has_password = |data: &Map<_, _>| data.get("password").is_some_and(|it: &Value| !it.is_null());
     let has_id = data.as_ref().is_ok_and(|data| data.get("request_id").is_some_and(Value::is_string));
     let reply = if service.as_str() == LOGIN && data.as_ref().map_or(true, has_password) {
@@ -81,7 +83,7 @@ pub(super) async fn answer(
         })?;
         web.limits.admit_call(visitor.home, bearer)?;
         let data = data?;
-        let extras = session_extras(headers, &data);
+        let (extras, additions) = (session_extras(headers, &data), Additions::of(&data));
         let mut attempt = Attempt::new(answering(service, &data), data, bearer)?;
         let request = &attempt.request;
         warnings::refuse_unknown(head, body, request)?;
@@ -94,7 +96,7 @@ pub(super) async fn answer(
         let sent = if request.body.operation().is_some_and(concerns_sessions) {
             Box::pin(call(&web.people, Request { extras, ..request.clone() }, bearer)).await
         } else {
-            attempt.send(web, bearer, &Additions::read(body)).await
+            attempt.send(web, bearer, &additions).await
         };
         match sent {
             Err(refused) => Err(Box::pin(files::name_limit(web, bearer, refused)).await),
@@ -110,8 +112,12 @@ pub(super) async fn answer(
                 add_ended_tokens(&mut answer, done);
             }
             second_factor::add_host(&mut answer, &root);
-            // Parsed again, because the keys may be far larger than the body, and a request can wait for seconds.
-            warnings::add(&mut answer, head, &keys(body)?, Some(&request));
+            if is_plain {
+                warnings::add_of_query(&mut answer, head, &[]);
+            } else {
+                // Parsed again, because the keys may be far larger than the body, and a request can wait for seconds.
+                warnings::add(&mut answer, head, &keys(body)?, Some(&request));
+            }
             Ok(Json(answer).into_response())
         }
         Err(refused)
@@ -155,7 +161,10 @@ pub(in crate::routes) async fn read(
 
 /// Returns the keys of a request, with its id, and without any session.
 pub(in crate::routes) fn data(headers: &HeaderMap, body: &[u8]) -> Result<Map<String, Value>, Refused> {
-    let mut data = keys(body)?;
+    data_of(headers, keys(body)?)
+}
+
+fn data_of(headers: &HeaderMap, mut data: Map<String, Value>) -> Result<Map<String, Value>, Refused> {
     data.remove("session");
     if let Some(id) = idempotency_key(headers)? {
         data.insert("request_id".to_owned(), id.into());

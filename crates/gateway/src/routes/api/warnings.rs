@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use axum::http::request::Parts;
-use papo_client::{Expectation, Reason};
+use papo_client::{Expectation, Reason, Service};
 use papo_protocol::wire::request::Request;
 use papo_protocol::wire::{json, schema};
 use serde_json::{Map, Value};
@@ -61,6 +61,16 @@ pub(super) fn add(answer: &mut Value, head: &Parts, given: &Map<String, Value>, 
 pub(super) fn add_of_query(answer: &mut Value, head: &Parts, known: &[&str]) {
     let ignored = query_keys(head).filter(|key| !known.contains(key)).take(MOST);
     append(answer, head, ignored.map(|key| (key, Cause::InAddress)).collect());
+}
+
+/// Whether a request has only the place and the text of a message. No such key can be ignored, and most writes are of this kind.
+pub(super) fn is_plain_message(service: Service, given: &Map<String, Value>) -> bool {
+    let place = match service.as_str() {
+        "publish" => "channel",
+        "message" => "dst",
+        _ => return false,
+    };
+    given.keys().all(|key| key == place || key == "message")
 }
 
 /// Refuses a request that gives access, if it has a key that its service does not read.
