@@ -15,7 +15,7 @@ const PAPO_PROGRAMS: [&str; 6] = ["papo", "broker", "gateway", "proxy", "referen
 /// machine, the ratio between the two is what counts. Further systems show uploads, what clients notice when a process is killed,
 /// and what ten years of history cost. testing/bench/README.md explains the figures.
 ///
-/// This takes most of an hour; `--rounds 1 --duration 1s --play 5s --messages 20000` is much shorter. The flags --only-... choose parts, and can be
+/// This takes most of an hour; `--rounds 1 --duration 1s --play 5s --timed 100 --messages 20000` is much shorter. The flags --only-... choose parts, and can be
 /// combined.
 ///
 /// Exit codes: 0 success, 1 the measurement failed, 64 usage, 74 disk, 78 configuration.
@@ -61,9 +61,12 @@ pub(crate) struct BenchSettings {
     /// Accounts of the company. It has a fifth as many channels, and three in ten people have a page open
     #[arg(long, value_name = "N", default_value_t = 10_000, value_parser = clap::value_parser!(u32).range(100..=100_000))]
     pub(crate) accounts: u32,
-    /// How long the company works before a gateway is killed
+    /// How long the company works at its usual pace
     #[arg(long, value_name = "TIME", default_value = "2m", value_parser = papo_service::duration)]
     pub(crate) play: Duration,
+    /// Then it writes 15 further messages a second until so many are timed, and a gateway is killed
+    #[arg(long, value_name = "N", default_value_t = 1000, value_parser = clap::value_parser!(u32).range(1..))]
+    pub(crate) timed: u32,
     /// A directory on the disk to measure; all processes keep their data there
     #[arg(long, value_name = "DIR", default_value_os_t = std::env::temp_dir())]
     pub(crate) dir: PathBuf,

@@ -41,9 +41,7 @@ async fn follow(bot: &Program, stream: BufReader<TcpStream>, own: Conversation) 
     while let Some(line) = lines.next_line().await? {
         let Some(data) = line.strip_prefix("data: ") else { continue };
         let event: Event<'_> = serde_json::from_str(data)?;
-        if let Some(number) = event.message_number() {
-            bot.play.receive(&mut screen, number, (event.conversation(None), event.index), None);
-        }
+        bot.play.receive(&mut screen, &event, event.conversation(None), None);
     }
     Err("the events of a bot have ended".into())
 }

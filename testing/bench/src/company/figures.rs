@@ -6,44 +6,85 @@ use std::fmt;
 use hdrhistogram::Histogram;
 use serde::Serialize;
 
+use super::timings::Latency;
 use crate::rounds::{self, Spread};
 
 /// The same play at two sizes.
 #[derive(Debug, Serialize)]
 pub(crate) struct Companies {
-    pub(super) tenth: Figures,
-    /// The round whose pages took the median time to come back.
-    pub(super) whole: Figures,
-    /// That time in all rounds.
-    pub(super) back_s: Spread,
-    pub(super) previous: Option<Previous>,
-    /// Why rounds of the previous release have no figures.
-    pub(super) previous_failures: Vec<String>,
+    pub(super) tenth: Rounds,
+    pub(super) whole: Rounds,
 }
 
-/// The whole company with the previous release.
+/// All rounds of one company.
 #[derive(Debug, Serialize)]
-pub(super) struct Previous {
-    pub(super) whole: Figures,
-    pub(super) back_s: Spread,
-    /// The time of this build, divided by that of the release.
-    pub(super) back_ratio: Spread,
-    /// The same for the p99 of usual messages, and for the processor time of all services.
-    pub(super) p99_ratio: Spread,
-    pub(super) processor_ratio: Spread,
+pub(super) struct Rounds {
+    /// The round whose pages took the median time to come back.
+    #[serde(flatten)]
+    middle: Figures,
+    all: Targets,
+    previous: Option<Previous>,
+    /// Why rounds of the previous release have no figures.
+    previous_failures: Vec<String>,
 }
 
-impl Previous {
-    /// Both lists have the same rounds. Returns `None` if there are none.
-    pub(super) fn compare(current: &[Figures], previous: &[Figures]) -> Option<Self> {
-        let back_s = |figures: &Figures| figures.back_s;
-        Some(Self {
-            back_ratio: Spread::of_ratios(current, previous, back_s)?,
-            p99_ratio: Spread::of_ratios(current, previous, |figures: &Figures| figures.usual.p99_ms)?,
-            processor_ratio: Spread::of_ratios(current, previous, Figures::all_processor)?,
-            whole: rounds::middle(previous, back_s).clone(),
-            back_s: Spread::of(previous.iter().map(back_s)),
-        })
+/// The same company with the previous release.
+#[derive(Debug, Serialize)]
+struct Previous {
+    #[serde(flatten)]
+    middle: Figures,
+    all: Targets,
+    /// The figures of this build, divided by those of the release.
+    ratios: Targets,
+}
+
+/// The figures that are compared over all rounds.
+#[derive(Debug, Serialize)]
+struct Targets {
+    /// Of usual messages.
+    p99_ms: Spread,
+    back_s: Spread,
+    /// Of all services.
+    processor: Spread,
+}
+
+impl Rounds {
+    /// `previous` has the rounds of the previous release, if that was measured, or why they have failed.
+    pub(super) fn new(current: &[Figures], previous: &[Result<Figures, String>]) -> Self {
+        let middle = |all: &[Figures]| rounds::middle(all, |figures| figures.back_s).clone();
+        let spreads = |all: &[Figures]| Targets::new(|figure| Spread::of(all.iter().map(figure)));
+        let pairs =
+            current.iter().zip(previous).filter_map(|(ours, theirs)| Some((ours, theirs.clone().ok()?)));
+        let (ours, theirs): (Vec<&Figures>, Vec<Figures>) = pairs.unzip();
+        let ratios = |figure: fn(&Figures) -> f64| {
+            Spread::of(ours.iter().zip(&theirs).map(|(ours, theirs)| figure(ours) / figure(theirs)))
+        };
+        Self {
+            middle: middle(current),
+            all: spreads(current),
+            previous: (!theirs.is_empty()).then(|| Previous {
+                middle: middle(&theirs),
+                all: spreads(&theirs),
+                ratios: Targets::new(ratios),
+            }),
+            previous_failures: previous.iter().filter_map(|round| round.as_ref().err().cloned()).collect(),
+        }
+    }
+
+    /// The figures of this build, and then those of the previous release.
+    fn columns(&self) -> impl Iterator<Item = (&'static str, &Figures)> {
+        let previous = self.previous.iter().map(|previous| ("the previous release", &previous.middle));
+        [("this build", &self.middle)].into_iter().chain(previous)
+    }
+}
+
+impl Targets {
+    fn new(spread: impl Fn(fn(&Figures) -> f64) -> Spread) -> Self {
+        Self {
+            p99_ms: spread(|figures| figures.usual.p99_ms),
+            back_s: spread(|figures| figures.back_s),
+            processor: spread(Figures::all_processor),
+        }
     }
 }
 
@@ -83,7 +124,7 @@ pub(super) struct Cost {
 
 impl From<&Histogram<u64>> for Cost {
     fn from(times: &Histogram<u64>) -> Self {
-        Self { requests: times.len(), p50_ms: Latency::from(times).p50_ms }
+        Self { requests: times.len(), p50_ms: times.value_at_quantile(0.5) as f64 / 1e6 }
     }
 }
 
@@ -119,42 +160,20 @@ impl Figures {
     }
 }
 
-/// The time from sending a message to its arrival at a page.
-#[derive(Clone, Debug, Default, Serialize)]
-pub(super) struct Latency {
-    deliveries: u64,
-    p50_ms: f64,
-    p99_ms: f64,
-}
-
-impl From<&Histogram<u64>> for Latency {
-    fn from(times: &Histogram<u64>) -> Self {
-        let [p50_ms, p99_ms] = [0.5, 0.99].map(|quantile| times.value_at_quantile(quantile) as f64 / 1e6);
-        Self { deliveries: times.len(), p50_ms, p99_ms }
-    }
-}
-
-impl fmt::Display for Latency {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{:.1}, {:.1} ({})", self.p50_ms, self.p99_ms, self.deliveries)
-    }
-}
-
 impl fmt::Display for Companies {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if self.previous.is_some() {
-            writeln!(f, "{:>106}{:>26}", "this build", "the previous release")?;
-        }
+        let columns: Vec<_> = self.tenth.columns().chain(self.whole.columns()).collect();
+        let titles: String = columns.iter().map(|(title, _)| format!("{title:>22}")).collect();
+        writeln!(f, "{:<52}{titles}", "")?;
         let mut row = |what: &str, cell: &dyn Fn(&Figures) -> String| {
-            let previous =
-                self.previous.as_ref().map(|it| format!("{:>26}", cell(&it.whole))).unwrap_or_default();
-            writeln!(f, "{what:<56}{:>24}{:>26}{previous}", cell(&self.tenth), cell(&self.whole))
+            let cells: String = columns.iter().map(|(_, figures)| format!("{:>22}", cell(figures))).collect();
+            writeln!(f, "{what:<52}{cells}")
         };
         row("a company's accounts, channels, open pages", &|it| {
             format!("{}, {}, {}", it.accounts, it.channels, it.pages)
         })?;
         row("messages, each once on all its screens", &|it| it.messages.to_string())?;
-        row("from sending to a screen: p50, p99 ms (deliveries)", &|it| it.usual.to_string())?;
+        row("from sending to a screen: p50, p99 ms (messages)", &|it| it.usual.to_string())?;
         row("  in the channel with everybody", &|it| it.to_everybody.to_string())?;
         row("  in private channels", &|it| it.in_private_channels.to_string())?;
         row("  at connected pages, while the others come back", &|it| it.during_outage.to_string())?;
@@ -169,25 +188,38 @@ impl fmt::Display for Companies {
         row("from kill -9 of a gateway until its pages are back", &|it| format!("{:.2} s", it.back_s))?;
         row("repeated requests, dropped connections", &|it| format!("{}, {}", it.failed, it.dropped))?;
         row("all services: % of a core", &|it| format!("{:.1}", it.all_processor()))?;
-        self.whole.processor.keys().try_for_each(|name| {
+        self.whole.middle.processor.keys().try_for_each(|name| {
             let cell = |it: &Figures| format!("{:.1}, {:.0}", it.processor[name], it.memory[name]);
             row(&format!("{name}: % of a core, peak MiB"), &cell)
         })?;
-        writeln!(f, "seconds until the pages are back, in all rounds: {:.2}", self.back_s)?;
+        write!(f, "{}{}", self.tenth, self.whole)
+    }
+}
+
+impl fmt::Display for Rounds {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(f, "{} people, in all rounds: {}", self.middle.accounts, self.all)?;
+        if let Some(Previous { all, ratios: Targets { p99_ms, back_s, processor }, .. }) = &self.previous {
+            writeln!(f, "  with the previous release: {all}")?;
+            writeln!(
+                f,
+                "  this build ÷ that release: p99 {p99_ms}, time to come back {back_s}, processor {processor}"
+            )?;
+        }
         for failure in &self.previous_failures {
             writeln!(f, "  a round of the previous release failed: {failure}")?;
         }
-        self.previous.iter().try_for_each(
-            |Previous { back_s, back_ratio, p99_ratio, processor_ratio, .. }| {
-                writeln!(
-                    f,
-                    "  with the previous release: {back_s:.2}; this build ÷ that release: {back_ratio:.2}"
-                )?;
-                writeln!(
-                    f,
-                    "the same ratio for the p99: {p99_ratio:.2}; for processor time: {processor_ratio:.2}"
-                )
-            },
-        )
+        for (title, figures) in self.columns() {
+            writeln!(f, "  the slowest usual messages of {title}:")?;
+            figures.usual.slowest.iter().try_for_each(|trace| writeln!(f, "    {trace}"))?;
+        }
+        Ok(())
+    }
+}
+
+impl fmt::Display for Targets {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self { p99_ms, back_s, processor } = self;
+        write!(f, "p99 {p99_ms:.1} ms, pages back in {back_s:.2} s, {processor:.1} % of a core")
     }
 }

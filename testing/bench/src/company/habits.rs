@@ -39,9 +39,23 @@ const HOURLY: [(Action, f64); 10] = [
 /// The time between two messages to everybody, whatever the size of the company. One person writes them all.
 pub(super) const ANNOUNCEMENTS: Duration = Duration::from_secs(10);
 
-/// Draws the next action and the time until then. Each action is a Poisson process.
+/// The further messages in an hour, of a whole company of any size, while it talks so that enough of them are timed.
+const TALK: [(Action, f64); 2] = [(Action::Post, 45_000.0), (Action::Reply, 9000.0)];
+
+/// Draws the next action and the time until then.
 pub(super) fn next(random: &mut Rng) -> (Action, Duration) {
-    let waits = HOURLY
-        .map(|(action, rate)| (action, Duration::from_secs_f64(-(1.0 - random.f64()).ln() * 3600.0 / rate)));
-    waits.into_iter().min_by_key(|(_, wait)| *wait).expect("there are actions")
+    first_of(&HOURLY, random)
+}
+
+/// The same for the further messages of one of so many pages.
+pub(super) fn next_talk(pages: usize, random: &mut Rng) -> (Action, Duration) {
+    first_of(&TALK.map(|(action, rate)| (action, rate / pages as f64)), random)
+}
+
+/// Each action is a Poisson process.
+fn first_of(hourly: &[(Action, f64)], random: &mut Rng) -> (Action, Duration) {
+    let waits = hourly
+        .iter()
+        .map(|(action, rate)| (*action, Duration::from_secs_f64(-(1.0 - random.f64()).ln() * 3600.0 / rate)));
+    waits.min_by_key(|(_, wait)| *wait).expect("there are actions")
 }

@@ -1,4 +1,4 @@
-//! Plays the busiest minutes of a company, and then kills one of its two gateways.
+//! Plays the busiest minutes of a company, lets it talk until enough messages are timed, and then kills one of its two gateways.
 //!
 //! A page has the same to do in a company of any size. So a figure that grows more than tenfold between a tenth of the company and all of
 //! it shows a cost that grows faster than the work. One thread plays all pages.
@@ -17,8 +17,10 @@ mod past;
 mod play;
 mod program;
 mod release;
+mod renewals;
 mod socket;
 mod staff;
+mod timings;
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
@@ -33,14 +35,15 @@ use serde_json::json;
 use tokio::task::{LocalSet, spawn_local};
 
 pub(crate) use self::figures::Companies;
-use self::figures::{ALL_WORK, Figures, Latency, Previous};
+use self::figures::{ALL_WORK, Figures, Rounds};
 use self::page::Page;
 use self::play::{Deliveries, Phase, Play, Tally};
 use self::program::Program;
+use self::release::Release;
 use self::staff::{ADMINISTRATOR, Staff, is_guest, is_online, reloads};
+use self::timings::Timings;
 use crate::generator::{channel, person};
-use crate::rounds::{self, Spread};
-use crate::{Bench, fill, footprint, old_chat, system};
+use crate::{Bench, fill, footprint, old_chat, rounds, system};
 
 /// The number of pages that are opened at the same time.
 const AT_A_TIME: usize = 32;
@@ -56,28 +59,17 @@ pub(crate) fn measure(bench: &Bench) -> Result<Companies, Failure> {
         let mut company = Company::start(bench, accounts, programs)?;
         LocalSet::new().block_on(&runtime, company.measure())
     };
+    let compare = |accounts| {
+        let (current, previous) = rounds::compare(bench, |programs| match measure(accounts, programs) {
+            // On a slow machine the load can be too much for an earlier release, which is a result too.
+            Err(failure) if programs.is_some() => bench.go_on().map(|()| Err(failure.to_string())),
+            figures => figures.map(Ok),
+        })?;
+        let current: Vec<Figures> = current.into_iter().flatten().collect();
+        Ok::<_, Failure>(Rounds::new(&current, &previous))
+    };
     let accounts = bench.settings.accounts as usize;
-    let tenth = measure(accounts / 10, None)?;
-    let mut previous_failures = Vec::new();
-    let (current, previous) = rounds::compare(bench, |programs| match measure(accounts, programs) {
-        // On a slow machine the load can be too much for an earlier release, which is a result too.
-        Err(failure) if programs.is_some() => {
-            previous_failures.push(failure.to_string());
-            bench.go_on().map(|()| None)
-        }
-        figures => figures.map(Some),
-    })?;
-    let pairs = current.iter().cloned().zip(previous).filter_map(|(ours, theirs)| ours.zip(theirs));
-    let (paired, previous): (Vec<Figures>, Vec<Figures>) = pairs.unzip();
-    let current: Vec<Figures> = current.into_iter().flatten().collect();
-    let back_s = |figures: &Figures| figures.back_s;
-    Ok(Companies {
-        tenth,
-        whole: rounds::middle(&current, back_s).clone(),
-        back_s: Spread::of(current.iter().map(back_s)),
-        previous: Previous::compare(&paired, &previous),
-        previous_failures,
-    })
+    Ok(Companies { tenth: compare(accounts / 10)?, whole: compare(accounts)? })
 }
 
 struct Company<'a> {
@@ -97,7 +89,8 @@ impl<'a> Company<'a> {
     fn start(bench: &'a Bench, accounts: usize, programs: Option<&Path>) -> Result<Self, Failure> {
         eprintln!("papo bench: founding a company of {accounts}");
         let staff = Staff::new(accounts);
-        let log = past::make_up(&staff, release::cluster_version(bench, programs)?);
+        let release = Release::of(bench, programs)?;
+        let log = past::make_up(&staff, release.cluster_version);
         let founded = log.entries.len() as Index;
         let cookie = |name: &str| format!("papo={}%20{name}", log.session(name));
         let online: Vec<_> =
@@ -129,6 +122,8 @@ impl<'a> Company<'a> {
         });
         let play = Rc::new(Play {
             staff,
+            release,
+            pages: online.len(),
             gateways: gateways.each_ref().map(Gateway::port),
             phase: Cell::new(Phase::Opening),
             tally: RefCell::default(),
@@ -142,6 +137,7 @@ impl<'a> Company<'a> {
         let began = Instant::now();
         let processor = self.be_busy(&bots).await?;
         let minutes = began.elapsed().as_secs_f64() / 60.0;
+        self.talk().await?;
         let mut memory = self.of_each(footprint::peak)?;
         let back_s = self.kill_gateway().await?.as_secs_f64();
         self.play.phase.set(Phase::Ending);
@@ -150,7 +146,7 @@ impl<'a> Company<'a> {
         let reload_kib = self.reload_pages().await? / 1024.0;
 
         let tally = self.play.tally.borrow();
-        let latency = |kind| tally.latencies.get(&kind).map(Latency::from).unwrap_or_default();
+        let latency = |kind| tally.timings.get(&kind).map(Timings::latency).unwrap_or_default();
         let kib = |of_guests| {
             let pages = tally.received.iter().filter(|(person, _)| is_guest(**person) == of_guests);
             let bytes: usize = pages.clone().map(|(_, bytes)| bytes).sum();
@@ -212,19 +208,32 @@ impl<'a> Company<'a> {
         let length = self.bench.settings.play;
         eprintln!("papo bench: {} people work for {length:?}", self.online.len());
         let (before, began) = (self.of_each(footprint::ticks)?, Instant::now());
+        let administrator = self.program(None);
         self.play.phase.set(Phase::Busy);
-        directory::start(&self.program(None), OPENING.min(length / 2));
+        self.play.tally.borrow_mut().began = Some(tokio::time::Instant::now());
+        directory::start(&administrator, OPENING.min(length / 2));
         for ((place, bot), channel) in (0..).zip(bots).zip(&self.play.staff.bots) {
             let delay = length.min(OPENING) / 2 + bot::PERIOD * place / bots.len() as u32;
             bot.repeat(delay, bot::PERIOD, std::iter::repeat(*channel), bot::report);
         }
         let is_over = |tally: &Tally| {
             began.elapsed() >= length
-                && tally.latencies.contains_key(&Deliveries::ToEverybody)
+                && tally.timings.contains_key(&Deliveries::ToEverybody)
                 && tally.work.len() == ALL_WORK.len()
         };
         self.until("every kind of work is done", length + PATIENCE, is_over).await?;
         Ok(footprint::shares(&before, self.of_each(footprint::ticks)?, began.elapsed()))
+    }
+
+    /// At their usual pace, 1000 people need a quarter of an hour for 1000 messages. The p99 of fewer is that of one or two.
+    async fn talk(&self) -> Result<(), Failure> {
+        let wanted = self.bench.settings.timed;
+        eprintln!("papo bench: they write more, until {wanted} messages are timed");
+        self.play.phase.set(Phase::Talking);
+        let is_over = |tally: &Tally| {
+            tally.timings.get(&Deliveries::Usual).map_or(0, Timings::messages) >= wanted as usize
+        };
+        self.until("enough messages are timed", PATIENCE + Duration::from_secs(wanted.into()), is_over).await
     }
 
     /// Returns the time until its pages are back.

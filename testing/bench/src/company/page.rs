@@ -14,6 +14,7 @@ use super::habits::{self, ANNOUNCEMENTS, Action};
 use super::ledger::Screen;
 use super::page_lists::{Acquaintances, KeptLists};
 use super::play::{Phase, Play};
+use super::renewals::{AFTER_LOGIN, DELETED_ACCOUNTS, Occasion, Renewals};
 use super::staff::{Conversation, EVERYBODY, is_guest, reloads};
 use crate::generator::{channel, person};
 use crate::words::{sentence, word, zipf};
@@ -28,20 +29,21 @@ const TYPED: usize = 3;
 const SECOND: Duration = Duration::from_secs(1);
 /// The conversations of which a device keeps a copy.
 const MOST_COPIED: usize = 20;
-/// Reads that `renewals.js` sends at the start. A page skips those that its release lacks.
+/// The reads that wait for the first answer to `features`.
 const EXTRAS: [&str; 7] = ["custom_emoji", "notices", "team", "handles", "apps", "scheduled", "own_mail"];
-/// Those of them that nothing else repeats after a new connection.
-const AFTER_LOGIN: [&str; 3] = ["custom_emoji", "team", "own_mail"];
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Timer {
     Act(Action),
+    /// A further message, if the company is talking.
+    Talk(Action),
     Announce,
     Features,
     Retention,
     Marker,
-    Person,
-    Owner,
+    /// A copy is fetched again.
+    Renew(&'static str),
+    Routine,
     Wanted,
     /// Waits for the phase in which the page is reloaded.
     Reload,
@@ -71,12 +73,16 @@ pub(super) struct Page {
     /// When the present connection had caught up.
     caught_up: Option<Instant>,
     has_counts: bool,
+    /// Whether it has caught up since it was loaded.
+    has_begun: bool,
     /// Whether the page was reloaded, and has not caught up since.
     is_fresh: bool,
     /// The length of its list of people.
     known_people: usize,
     /// The index at which the page knows all people.
     people: Option<Index>,
+    /// The index up to which it has checked its messages for deleted accounts, and the id of the request that goes on from there.
+    checked: (Index, Option<String>),
     /// `None` if the page holds all people.
     acquaintances: Option<Acquaintances>,
     lists: KeptLists,
@@ -117,13 +123,19 @@ impl Page {
             attempts: 0,
             caught_up: None,
             has_counts: false,
+            has_begun: false,
             is_fresh: false,
+            checked: (index, None),
             people: Some(index),
             newest: HashMap::new(),
             unread: HashSet::new(),
             described: HashMap::new(),
         };
         page.plan_action();
+        page.plan_talk();
+        // Pages that have been open for a while are at any point of their routine.
+        let routine = page.routine().mul_f64(page.random.f64());
+        page.after(routine, Timer::Routine);
         if person == 0 {
             page.after(Duration::ZERO, Timer::Announce);
         }
@@ -156,12 +168,12 @@ impl Page {
         self.screen.reconnected();
     }
 
-    /// Returns the number of earlier attempts that have failed.
-    pub(super) fn disconnected(&mut self) -> u32 {
+    /// Returns the pause before the next connection.
+    pub(super) fn disconnected(&mut self) -> Duration {
         self.play.disconnected(self.person, std::mem::take(&mut self.is_reloading));
         (self.caught_up, self.has_counts) = (None, false);
         self.attempts += 1;
-        self.attempts - 1
+        self.play.release.pause(self.attempts - 1)
     }
 
     pub(super) fn count(&self, bytes: usize) {
@@ -182,11 +194,11 @@ impl Page {
             "connected" | "joined" if self.awaits_catching_up() => {}
             "connected" => self.fetch(&["preferences", "sidebar"]),
             "login" => self.logged_in(),
-            "joined" => self.fetch(&["retention_policy", "handles"]),
+            "joined" => self.renew_after(Occasion::Memberships),
             "left" => {
                 // The page finds out why. For a deleted channel, this is refused.
                 self.signal("messages", json!({ "channel": event.channel, "limit": 20, "all_events": true }));
-                self.fetch(&["handles"]);
+                self.renew_after(Occasion::Memberships);
             }
             "caught_up" => self.catch_up(),
             "unread" => {
@@ -194,13 +206,13 @@ impl Page {
                 self.fetch(&["saved"]);
             }
             "message" | "happened" => self.hear_record(&event),
-            "person" if event.user == person(self.person) => self.fetch(&["people", "notices"]),
+            "person" if event.user == person(self.person) => self.renew_after(Occasion::Account),
             "person" => self.hear_person(event.user),
             "error" | "session_rejected" => self.play.fail(text.to_owned()),
             _ => self.hear_answer(&event),
         }
-        if is_guest(self.person) && ["joined", "left", "caught_up"].contains(&event.event) {
-            self.fetch(&["people", "directory"]);
+        if is_guest(self.person) && self.changes_reach(event.event) {
+            self.renew_after(Occasion::Reach);
         }
         self.ask_for_lists();
         let awaits_reload = self.play.phase.get() == Phase::Reloading && self.has_timer(Timer::Reload);
@@ -209,16 +221,26 @@ impl Page {
         }
     }
 
+    fn changes_reach(&self, event: &str) -> bool {
+        if self.play.release.has_renewals() {
+            ["joined", "left"].contains(&event) && self.caught_up.is_some()
+        } else {
+            ["joined", "left", "caught_up"].contains(&event)
+        }
+    }
+
     fn hear_person(&mut self, user: &str) {
         let is_deleted = user == Name::DELETED_USER;
-        if is_deleted || self.acquaintances.as_ref().is_none_or(|known| known.has(user)) {
-            self.after_spread(Timer::Person);
+        if is_deleted {
+            self.renew_after(Occasion::Deletion);
+        } else if self.acquaintances.as_ref().is_none_or(|known| known.has(user)) {
+            self.renew_after(Occasion::Person);
         }
         let Conversation::Channel(shown) = self.shown else { return };
         let may_be_owner =
             user == person(self.play.staff.owner(shown)) || is_deleted && self.acquaintances.is_none();
         if may_be_owner {
-            self.after_spread(Timer::Owner);
+            self.after_spread(Timer::Renew("about"));
         }
     }
 
@@ -232,26 +254,17 @@ impl Page {
 
     /// Whether the page leaves out the reads that `caught_up` would repeat, as with `isReturning` in `connection.js`.
     fn awaits_catching_up(&self) -> bool {
-        self.caught_up.is_none() && !self.is_fresh
+        self.caught_up.is_none() && (!self.is_fresh || self.play.release.has_renewals())
     }
 
     fn catch_up(&mut self) {
         self.caught_up.get_or_insert_with(Instant::now);
         self.attempts = 0;
-        self.fetch(&[
-            "preferences",
-            "sidebar",
-            "retention_policy",
-            "notices",
-            "handles",
-            "apps",
-            "scheduled",
-        ]);
-        if self.acquaintances.is_some() && !self.is_fresh {
+        let is_back = std::mem::replace(&mut self.has_begun, true);
+        self.renew_after(if is_back { Occasion::Return } else { Occasion::CaughtUp });
+        if self.acquaintances.is_some() && !self.is_fresh && !self.play.release.has_renewals() {
             self.fetch(&AFTER_LOGIN);
         }
-        self.ask_for_ids();
-        self.check_members();
         if std::mem::take(&mut self.is_fresh) {
             self.after_spread(Timer::Copy);
         }
@@ -259,13 +272,18 @@ impl Page {
 
     fn logged_in(&mut self) {
         self.lists.forget("handles");
-        self.fetch(&["people"]);
-        if self.acquaintances.is_none() || self.is_fresh {
-            self.fetch(&["features"]);
-            self.after_features = if self.awaits_catching_up() { &AFTER_LOGIN } else { &EXTRAS };
-        }
+        self.renew_after(Occasion::Login);
         if self.is_fresh {
-            self.fetch(&["directory"]);
+            self.fetch(&["features", "directory"]);
+            if self.play.release.has_renewals() {
+                self.fetch(&["people", "preferences", "sidebar"]);
+            }
+            self.after_features = &EXTRAS;
+        } else if self.acquaintances.is_none() {
+            self.fetch(&["features"]);
+            if !self.play.release.has_renewals() {
+                self.after_features = &AFTER_LOGIN;
+            }
         }
         if self.newest.is_empty() {
             self.load_messages(60);
@@ -292,8 +310,10 @@ impl Page {
         {
             self.after(60 * SECOND, Timer::Wanted);
         }
-        let Some(message) = event.message_number().filter(|_| event.event == "message") else { return };
-        self.play.receive(&mut self.screen, message, (conversation, event.index), self.caught_up);
+        if event.event != "message" || event.message_number().is_none() {
+            return;
+        }
+        self.play.receive(&mut self.screen, event, conversation, self.caught_up);
         if event.reply_to.is_none() {
             self.newest.entry(conversation).and_modify(|newest| *newest = event.index);
             self.mark_unread(conversation);
@@ -316,6 +336,9 @@ impl Page {
             }
             ("retention_policy", _) => self.after(60 * SECOND, Timer::Retention),
             ("changed_lists", _) => self.hear_lists(event, &request),
+            ("people_updates", _) if self.checked.1.as_deref() == Some(event.request_id) => {
+                return self.hear_deletions(event, &request["since"]);
+            }
             ("people_updates", _) if self.acquaintances.is_some() => {
                 self.people = Some(event.index);
                 self.look_up(|known| known.look_up_changed(event, &request["since"]));
@@ -350,6 +373,21 @@ impl Page {
             }
             self.pause(service.trim_start_matches("full_"));
         }
+    }
+
+    /// Looks up the people whom its messages name, if one of them may have been deleted.
+    fn hear_deletions(&mut self, updates: &Event<'_>, since: &Value) {
+        self.checked = (updates.index, None);
+        if updates.stale || updates.gaps.is_some() || is_guest(self.person) {
+            let lookups = match &self.acquaintances {
+                Some(known) => known.look_up_all(Some(since)),
+                None => Acquaintances::new(self.play.staff.met_by(self.person)).look_up_all(Some(since)),
+            };
+            for keys in lookups {
+                self.ask("find_people", keys);
+            }
+        }
+        self.pause(DELETED_ACCOUNTS);
     }
 
     fn meet<'a>(&mut self, names: impl Iterator<Item = &'a str>) {
@@ -391,6 +429,12 @@ impl Page {
                         self.act(action);
                     }
                 }
+                Timer::Talk(action) => {
+                    self.plan_talk();
+                    if self.play.phase.get() == Phase::Talking && self.caught_up.is_some() {
+                        self.talk(action);
+                    }
+                }
                 Timer::Announce if self.play.is_on() => {
                     self.post(Conversation::Channel(EVERYBODY), None);
                     self.after(ANNOUNCEMENTS, timer);
@@ -405,9 +449,14 @@ impl Page {
                         self.fetch(&[service]);
                     }
                 }
-                Timer::Person => self.fetch(&["people"]),
+                Timer::Renew(copy) => self.renew(copy),
+                Timer::Routine => {
+                    self.after(self.routine(), timer);
+                    if self.caught_up.is_some() {
+                        self.renew_after(Occasion::Routine);
+                    }
+                }
                 Timer::Wanted => self.look_up(Acquaintances::look_up_wanted),
-                Timer::Owner => self.check_members(),
                 Timer::Reload if self.play.phase.get() == Phase::Reloading => self.act(Action::Reload),
                 Timer::Reload => self.after(SECOND, timer),
             }
@@ -432,8 +481,7 @@ impl Page {
                 if self.acquaintances.is_none() {
                     self.signal("unread", json!({}));
                 }
-                self.fetch(&["people", "retention_policy", "preferences", "sidebar"]);
-                self.fetch(&EXTRAS);
+                self.renew_after(Occasion::Shown);
             }
             Action::Pick => self.pick(),
             Action::Search => {
@@ -442,13 +490,21 @@ impl Page {
             }
             Action::Reload => {
                 self.is_reloading = true;
-                self.is_fresh = true;
+                (self.is_fresh, self.has_begun) = (true, false);
                 self.people = None;
                 self.lists = KeptLists::default();
                 self.has_many_channels = false;
                 (self.newest, self.described) = Default::default();
             }
             Action::SetStatus => self.ask("set_status", json!({ "text": "em reunião" })),
+        }
+    }
+
+    fn talk(&mut self, action: Action) {
+        if self.shown == Conversation::Channel(EVERYBODY) {
+            self.switch();
+        } else {
+            self.act(action);
         }
     }
 
@@ -469,7 +525,7 @@ impl Page {
 
     fn switch(&mut self) {
         self.shown = self.play.staff.conversation(self.person, &mut self.random);
-        if self.acquaintances.is_none() {
+        if self.acquaintances.is_none() && !self.play.release.has_renewals() {
             self.fetch(&["retention_policy"]);
         }
         match self.shown {
@@ -571,6 +627,38 @@ impl Page {
         self.after(wait, Timer::Act(action));
     }
 
+    fn plan_talk(&mut self) {
+        let (action, wait) = habits::next_talk(self.play.pages, &mut self.random);
+        self.after(wait, Timer::Talk(action));
+    }
+
+    /// The time between two routine checks, as `lifetimeOf` in `long-lists.js` has it.
+    fn routine(&self) -> Duration {
+        60 * SECOND * self.known_people.div_ceil(1000).max(1) as u32
+    }
+
+    fn renew_after(&mut self, occasion: Occasion) {
+        let Renewals { at_once, spread } = Renewals::after(occasion, self.play.release);
+        for copy in at_once {
+            self.renew(copy);
+        }
+        for &copy in spread {
+            if self.known_people > SHORT_LIST {
+                self.after_spread(Timer::Renew(copy));
+            } else {
+                self.renew(copy);
+            }
+        }
+    }
+
+    fn renew(&mut self, copy: &'static str) {
+        match copy {
+            "about" => self.check_members(),
+            "ids" => self.ask_for_ids(),
+            _ => self.fetch(&[copy]),
+        }
+    }
+
     /// Starts a timer, unless it runs.
     fn after(&mut self, wait: Duration, timer: Timer) {
         if !self.has_timer(timer) {
@@ -606,6 +694,11 @@ impl Page {
         let limit = if self.has_many_channels { FIRST_CHANNELS } else { MOST_LISTED };
         match service {
             "people" => self.ask_for_people(),
+            DELETED_ACCOUNTS => {
+                let id = self.new_id();
+                self.send(id.clone(), json!({ "service": "people_updates", "since": self.checked.0 }));
+                self.checked.1 = Some(id);
+            }
             "directory" => self.ask(service, json!({ "limit": limit })),
             _ if self.acquaintances.is_some() && self.lists.join(joined) => {}
             _ => self.ask(service, json!({})),
@@ -625,8 +718,12 @@ impl Page {
 
     fn ask(&mut self, service: &str, mut keys: Value) {
         keys["service"] = service.into();
-        let id = format!("{:032x}", self.random.u128(..));
+        let id = self.new_id();
         self.send(id, keys);
+    }
+
+    fn new_id(&mut self) -> String {
+        format!("{:032x}", self.random.u128(..))
     }
 
     fn send(&mut self, id: String, mut request: Value) {

@@ -4,18 +4,21 @@ use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 
 use hdrhistogram::Histogram;
-use papo_protocol::log::Index;
 use tokio::time::Instant;
 
+use super::event::Event;
 use super::figures::Work;
 use super::ledger::{Ledger, Screen};
+use super::release::Release;
 use super::staff::{Conversation, EVERYBODY, Staff, is_private};
-use crate::clients::{latencies, record};
+use super::timings::Timings;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Phase {
     Opening,
     Busy,
+    /// People also write more, until enough messages are timed.
+    Talking,
     /// The first gateway is dead, and people go on.
     Outage,
     /// The last messages are on their way.
@@ -35,6 +38,9 @@ pub(super) enum Deliveries {
 
 pub(super) struct Play {
     pub(super) staff: Staff,
+    pub(super) release: Release,
+    /// The number of open pages.
+    pub(super) pages: usize,
     pub(super) gateways: [u16; 2],
     pub(super) phase: Cell<Phase>,
     pub(super) tally: RefCell<Tally>,
@@ -43,7 +49,9 @@ pub(super) struct Play {
 #[derive(Default)]
 pub(super) struct Tally {
     pub(super) ledger: Ledger,
-    pub(super) latencies: BTreeMap<Deliveries, Histogram<u64>>,
+    /// When people began to work.
+    pub(super) began: Option<Instant>,
+    pub(super) timings: BTreeMap<Deliveries, Timings>,
     pub(super) work: BTreeMap<Work, Histogram<u64>>,
     /// The bytes that the page of each person has received while people were busy.
     pub(super) received: BTreeMap<usize, usize>,
@@ -64,7 +72,7 @@ pub(super) struct Tally {
 impl Play {
     /// Whether people act.
     pub(super) fn is_on(&self) -> bool {
-        matches!(self.phase.get(), Phase::Busy | Phase::Outage)
+        matches!(self.phase.get(), Phase::Busy | Phase::Talking | Phase::Outage)
     }
 
     /// Stands in for a load balancer that notices a dead gateway at once.
@@ -105,23 +113,26 @@ impl Play {
     pub(super) fn receive(
         &self,
         screen: &mut Screen,
-        number: usize,
-        at: (Conversation, Index),
+        event: &Event<'_>,
+        conversation: Conversation,
         caught_up: Option<Instant>,
     ) {
-        let received = self.tally.borrow_mut().ledger.receive(screen, number, at);
-        let kind = match at.0 {
-            _ if self.phase.get() > Phase::Busy => Deliveries::DuringOutage,
+        let Some(number) = event.message_number() else { return };
+        let received = self.tally.borrow_mut().ledger.receive(screen, number, (conversation, event.index));
+        let kind = match conversation {
+            _ if self.phase.get() >= Phase::Outage => Deliveries::DuringOutage,
             Conversation::Channel(EVERYBODY) => Deliveries::ToEverybody,
             Conversation::Channel(number) if is_private(number) => Deliveries::InPrivateChannels,
             _ => Deliveries::Usual,
         };
         match received {
             Ok(Some(took)) if caught_up.is_some_and(|since| since.elapsed() >= took) => {
-                record(self.tally.borrow_mut().latencies.entry(kind).or_insert_with(latencies), took);
+                let mut tally = self.tally.borrow_mut();
+                let sent = tally.began.map(|began| began.elapsed().saturating_sub(took)).unwrap_or_default();
+                tally.timings.entry(kind).or_default().add(event.index, event.reply_to.is_some(), sent, took);
             }
             Ok(_) => {}
-            Err(fault) => self.fail(format!("message {} {fault}", at.1)),
+            Err(fault) => self.fail(format!("message {} {fault}", event.index)),
         }
     }
 

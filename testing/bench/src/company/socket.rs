@@ -1,7 +1,5 @@
 //! The WebSocket of one page, which is replaced as `logic/connection.js` does it.
 
-use std::time::Duration;
-
 use futures::{SinkExt, StreamExt};
 use papo_kit::cluster::local;
 use tokio::net::TcpStream;
@@ -13,8 +11,6 @@ use tokio_tungstenite::tungstenite::protocol::WebSocketConfig;
 
 use super::page::Page;
 
-const SHORTEST_PAUSE: Duration = Duration::from_millis(300);
-const LONGEST_PAUSE: Duration = Duration::from_secs(10);
 /// The library fills its buffer with zeros before each read.
 const BUFFER: usize = 4 * 1024;
 
@@ -22,8 +18,7 @@ const BUFFER: usize = 4 * 1024;
 pub(super) async fn run(mut page: Page, cookie: String) {
     loop {
         converse(&mut page, &cookie).await;
-        let longest = LONGEST_PAUSE.min(SHORTEST_PAUSE * (1 << page.disconnected().min(10)));
-        sleep(longest.mul_f64(0.5 + fastrand::f64() / 2.0)).await;
+        sleep(page.disconnected()).await;
     }
 }
 

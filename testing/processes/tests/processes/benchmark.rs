@@ -17,7 +17,7 @@ fn bench(dir: &Path, more: &[&str]) -> Command {
     command.arg(format!("--dir={}", dir.display()));
     command
         .args(["--clients=1", "--duration=1s", "--messages=1000", "--pages=5", "--file-size=2"])
-        .args(["--accounts=100", "--play=1s", "--bots=3", "--rounds=1"])
+        .args(["--accounts=100", "--play=1s", "--timed=3", "--bots=3", "--rounds=1"])
         .args(more);
     command
 }
@@ -71,7 +71,8 @@ fn all_measurements_are_printed_as_a_table_and_as_json() {
         "/pages/memory",
         "/pages/p99_ms",
         "/bots/ratio",
-        "/company/back_s/median",
+        "/company/whole/all/back_s/median",
+        "/company/tenth/usual/slowest/0/last_ms",
         "/company/tenth/back_s",
         "/company/whole/guest_kib",
         "/company/whole/work/find/p50_ms",
