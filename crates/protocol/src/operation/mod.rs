@@ -5,6 +5,7 @@
 //! `docs/contributing.md#add-a-feature` shows how to add one.
 
 mod facts;
+mod footprint;
 pub mod invalid;
 mod reply;
 
@@ -21,6 +22,7 @@ use crate::invitations::codes::InvitationGrant;
 use crate::log::{Index, NameKind, NameRef, Salt, Text};
 
 pub use self::facts::{OperationFacts, Requester};
+pub use self::footprint::{Footprint, Holding};
 pub use self::invalid::InvalidKey;
 pub use self::reply::{OperationReply, Uncalled};
 pub use super::accounts::listings::DirectoryStatus;
