@@ -103,7 +103,7 @@ class Device {
     if (service === 'features') return { cluster_version: 5, supported_version: 5, services: [] };
     if (service === 'changed_lists') return { cluster_version: 5, supported_version: 5, lists: {} };
     if (service === 'team') return { name: 'Acme', device_copies_off: this.areCopiesOff };
-    if (service === 'people') return { index, people: this.people.map((user) => ({ user })) };
+    if (service === 'people') return { index, people: this.people.slice(0, 500).map((user) => ({ user })), next: this.people[500] && 7 };
     if (service === 'find_people') return { index, people: users.map((user) => ({ user })), missing: [], accounts: this.people.length };
     if (service === 'about') return { users: this.people, private: true };
     const everything = Object.entries(this.channels).flatMap(([name, all]) => all.map((message) => ({ ...message, channel: name })));

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { copyTexts, limitOf, literalName } from '../../crates/web-app/page/logic/copies.js';
+import { copyTexts, findOutsiders, limitOf, literalName } from '../../crates/web-app/page/logic/copies.js';
 import { forwardText, referencesOf } from '../../crates/web-app/page/logic/forwards.js';
 import { Session } from './session.mjs';
 
@@ -78,6 +78,26 @@ test('a copy is offered exactly where a reader could not open the original', () 
     [channel(false, 'ana'), channel(true, 'ana', 'gil'), 'guests'],
     [channel(false, 'ana', 'gil'), person('gil'), undefined],
   ]) assert.equal(limitOf(client, from, to), expected, JSON.stringify([from, to]));
+});
+
+test('for large channels, the chat says who could not open the original', async () => {
+  const large = (name, isPrivate) => ({ isChannel: true, name, isPrivate, about: { users: ['ana'], unlisted: 900 } });
+  const eva = { isChannel: false, name: 'eva' };
+  const among = { channel: 'to', outside: 'from', others: true, limit: 1 };
+  for (const [isPrivate, to, keys, found, expected] of [
+    [false, large('to', false), { ...among, kinds: ['guest'] }, ['gil'], 'guests'],
+    [true, large('to', true), { ...among, kinds: ['person', 'guest', 'bot'] }, [], undefined],
+    [true, eva, { channel: 'from', query: 'eva' }, ['Eva'], undefined],
+    [true, eva, { channel: 'from', query: 'eva' }, ['evaristo'], 'members'],
+  ]) {
+    const ask = async (...request) => {
+      assert.deepEqual(request, ['find_people', keys]);
+      return { people: found.map((user) => ({ user })) };
+    };
+    const client = { user: 'ana', people: { get: (user) => ({ guest: user === 'gil' }) }, connection: { ask } };
+    const from = large('from', isPrivate);
+    assert.equal(limitOf(client, from, to, await findOutsiders(client, from, to)), expected, JSON.stringify(found));
+  }
 });
 
 test('a copy silences mentions, and leaves code and addresses exact', () => {

@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { channelFinder } from '../../crates/web-app/page/logic/finder/channels.js';
+import { peopleFinder } from '../../crates/web-app/page/logic/finder/people.js';
 import { memberCountOf } from '../../crates/web-app/page/logic/members.js';
 import { Session } from './session.mjs';
 import { Shelf } from './stand-ins.mjs';
@@ -104,12 +106,17 @@ test('a request about somebody who was found later expects the chat as it was th
   assert.deepEqual(page.client.expectations.complete('deactivate', { user: 'nova' }).expect, { as_of: 140 });
 });
 
-test('the administration gets the whole list', async () => {
+test('the administration lets the chat filter, and sorts out what an older servidor adds', async () => {
   const page = await open();
-  page.client.people.loadAll();
-  await page.answer('people', { people: [{ user: 'ana' }], next: 7, index: 110 });
-  await page.answer('people', { people: [{ user: 'bia' }], index: 110 });
-  assert.deepEqual([page.client.people.isPartial, page.client.people.all()], [false, [{ user: 'ana' }, { user: 'bia' }]]);
+  await page.answer('directory', { channels: [{ channel: 'a' }], total: 2000 });
+  const unused = peopleFinder(page.client, { unclaimed: true, byAddress: true });
+  const defaults = channelFinder(page.client, { isDefault: true });
+  const found = () => [...unused.find('obras').items, ...defaults.find('').items].map(({ user, channel }) => user ?? channel);
+  found();
+  const forPeople = await page.answer('find_people', { people: [{ user: 'bia' }, { user: 'nova', unclaimed: true }], total: 2, index: 110 });
+  const forChannels = await page.answer('find_channels', { channels: [{ channel: 'b' }, { channel: 'c', default: true }], total: 2 });
+  assert.deepEqual([forPeople.unclaimed, forPeople.by_address, forChannels.default], [true, true, true]);
+  assert.deepEqual([found(), page.open('people'), page.open('directory')], [['nova', 'c'], [], []]);
 });
 
 test('a channel that a text names is searched for by as many words as it takes', async () => {

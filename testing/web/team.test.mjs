@@ -34,15 +34,13 @@ async function show(page, id) {
   return page.client.store.get(id);
 }
 
-test('names and roles follow the signal, over several pages', async () => {
+test('names and roles follow the signal', async () => {
   const page = await open();
   const { client } = page;
-  client.people.loadAll();
   page.gateway.tell({ event: 'person', user: 'ana' });
   await page.wait(1000);
-  await page.answer('people', { people: [{ user: 'ana', admin: true }], next: 7, index: 101 });
-  const request = await page.answer('people', { people: [{ user: 'caio', display_name: 'Caio Prado' }], index: 101 });
-  assert.deepEqual([request.after, client.admin, titleOf(client.store.get('@CAIO'))], [7, true, 'Caio Prado']);
+  await page.answer('people', { people: [{ user: 'ana', admin: true }, { user: 'caio', display_name: 'Caio Prado' }], index: 101 });
+  assert.deepEqual([client.admin, titleOf(client.store.get('@CAIO'))], [true, 'Caio Prado']);
   assert.deepEqual(['@Caio', 'caio prado', 'Dora'].map((typed) => client.people.resolve(typed)), ['caio', 'caio', 'Dora']);
 });
 

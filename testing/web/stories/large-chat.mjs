@@ -154,9 +154,28 @@ test('in a large chat, a page finds everybody and every channel, but fetches onl
     assert.ok(asked.includes('changed_lists'));
   });
 
-  await context.test('an administrator still sees everybody', async () => {
+  await context.test('the administration counts, filters and searches everything, but fetches only what it shows', async () => {
+    await ask(ana, 'email', { user: 'p515', email: 'compras@obras.example' });
+    await ask(ana, 'default_channel', { channel: 'zebras' });
+    await ask(ana, 'hook', { channel: 'zebras', name: 'alerts' });
+    const requests = [];
+    ana.on('websocket', (socket) => socket.on('framesent', ({ payload }) => requests.push(JSON.parse(payload))));
     await ana.reload();
     await go(ana, '#/administracao/pessoas');
     await ana.waitForSelector('.list-note:text-is("and 372 more")');
+    await ana.waitForSelector('[data-filter=guests] .count:text-is("1")');
+    await ana.click('[data-filter=unused]');
+    await ana.fill('main [name=filter]', 'compras@');
+    await ana.waitForSelector('papo-account-list [data-user=p515]:only-child');
+
+    await go(ana, '#/administracao/canais');
+    await ana.click('[data-filter=default]:has(.count:text-is("2"))');
+    await ana.click('[data-channel=zebras] [role=switch][aria-checked=true]');
+    await ana.waitForSelector('[data-channel=general]:only-child');
+
+    await go(ana, '#/administracao/programas');
+    await ana.waitForSelector('[data-hook=alerts]');
+    const isWasteful = ({ service, limit, channel }) => service === 'people' || (service === 'directory' && !limit) || (service === 'tokens' && channel);
+    assert.deepEqual(requests.filter(isWasteful), []);
   });
 });

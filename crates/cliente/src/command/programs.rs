@@ -51,7 +51,7 @@ pub(super) const COMMANDS: &[Command] = &[
         usage: NONE,
         help: Both("mostra os seus tokens, e os dos seus bots", "shows your tokens, and those of your bots"),
         fields: &[],
-        run: |_, _, _| Ok(Action::Query(Tokens { channel: None }.into())),
+        run: |_, _, _| Ok(Action::Query(Tokens::default().into())),
     },
     Command {
         words: &["revogar-token", "revoke-token"],
@@ -84,7 +84,7 @@ pub(super) const COMMANDS: &[Command] = &[
         help: Both("mostra os webhooks de um canal seu", "shows the webhooks of a channel of yours"),
         fields: &[(NONE, Takes::Channel)],
         run: |here, channel, _| {
-            Ok(Action::Query(Tokens { channel: Some(here.channel_or(channel)?.into()) }.into()))
+            Ok(Action::Query(Tokens { channel: Some(here.channel_or(channel)?.into()), hooks: false }.into()))
         },
     },
     Command {

@@ -1,4 +1,5 @@
 import { button, h } from '../dom.js';
+import { PAGE } from '../logic/finder/finder.js';
 import { isolate } from '../logic/names.js';
 import { confirm } from '../parts/dialog.js';
 import { row } from '../parts/row.js';
@@ -12,7 +13,9 @@ export class AbandonedChannels extends Review {
   }
 
   update() {
-    this.show(this.client.directory.abandoned, { key: (name) => name, isSame: () => true, create: (name) => this.#draw(name) });
+    const { abandoned } = this.client.directory;
+    const rest = { total: abandoned.length, note: abandoned.length > PAGE ? t.about.more(abandoned.length - PAGE) : '' };
+    this.show(abandoned.slice(0, PAGE), { key: (name) => name, isSame: () => true, create: (name) => this.#draw(name) }, rest);
   }
 
   /** @param {string} name @returns {HTMLElement} */

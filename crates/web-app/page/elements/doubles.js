@@ -35,7 +35,7 @@ export class Doubles extends Review {
   /** @type {Pair[]} */
   #pairs = [];
   #total = 0;
-  /** The version of the people for which the pairs were requested. */
+  /** The version of the people for which the pairs were requested. @type {number | undefined} */
   #version = -1;
   #refresh = throttle(() => this.#fetch(), PAUSE);
   #note = '';
@@ -46,8 +46,10 @@ export class Doubles extends Review {
 
   update() {
     const { people } = this.client;
-    if (this.#version !== people.version) {
-      this.#version = people.version;
+    // A partial list changes with each search, and not with each new account.
+    const version = people.isPartial ? people.index : people.version;
+    if (this.#version !== version) {
+      this.#version = version;
       this.#refresh();
     }
     const rows = this.#pairs.map((pair) => ({ pair, ...this.#describe(pair) }));

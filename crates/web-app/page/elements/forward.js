@@ -1,7 +1,7 @@
 import { button, h, icon, isTouch } from '../dom.js';
 import { fetchFile } from '../fetch-file.js';
 import { addressOfFile } from '../files.js';
-import { copyTexts, limitOf, literalName } from '../logic/copies.js';
+import { copyTexts, findOutsiders, limitOf, literalName } from '../logic/copies.js';
 import { summaryOf } from '../logic/files/display.js';
 import { draftOf } from '../logic/files/held.js';
 import { MOST_FILES } from '../logic/files/uploads.js';
@@ -47,7 +47,7 @@ async function compose(client, entry, conversation) {
   const { id, link = '' } = entry;
   const source = client.store.get(id);
   // Before the comment is written, so that none is written in vain.
-  await refreshRights(client, source, conversation);
+  const outsiders = await refreshRights(client, source, conversation);
   if (conversation.may && !client.may(conversation, 'post')) throw complaint(t.forwarding.closed(labelOf(conversation)));
 
   const key = `${client.user} ${link}`;
@@ -76,7 +76,7 @@ async function compose(client, entry, conversation) {
     else action.textContent = isBusy ? t.forwarding.copy.copying : t.forwarding.copy.action;
   };
   const wantsCopy = h('input', { type: 'checkbox', name: 'copy', onchange: () => drawAction(action.disabled) });
-  const warning = warningFor(client, source, conversation);
+  const warning = warningFor(client, source, conversation, outsiders);
   const dialog = openDialog({ title: t.forwarding.to(labelOf(conversation)) }, h('div', { class: 'forward' },
     client.connection.state === 'online' ? drawLinkedMessage(client, link, true) : drawExcerpt(client, entry),
     warning && h('div', { class: 'limited' }, h('p', null, icon('lock'), warning), checkbox(wantsCopy, t.forwarding.copy.offer, termsOfCopy(entry))),
@@ -92,19 +92,27 @@ const drawExcerpt = (client, entry) => h('blockquote', { class: 'excerpt' },
   h('strong', { dir: 'auto' }, client.people.markedAuthor(entry)),
   h('p', { dir: 'auto' }, summaryOf(gistOf(withLabels(entry, client), t.forwarding.mark), entry.files)));
 
-/** Without a connection, what the page knows must do. @param {Client} client @param {Conversation} source @param {Conversation} target @returns {Promise<void>} */
-async function refreshRights(client, source, target) {
-  const details = [source, target].map((one) => one.isChannel && client.loadAbout(one.id));
-  // The warning depends on who of the readers is a guest.
-  const learnReaders = () => client.people.learn(target.isChannel ? target.about?.users ?? [] : [target.name]);
-  const refreshing = Promise.all([client.store.fetch(target.id, { limit: 1 }), ...details]).then(learnReaders);
-  const patience = client.connection.state === 'online' ? PATIENCE : 0;
-  await within(refreshing, patience);
+/**
+ * Without a connection, what the page knows must do.
+ * @param {Client} client @param {Conversation} source @param {Conversation} target @returns {Promise<string[] | undefined>} as `findOutsiders`
+ */
+function refreshRights(client, source, target) {
+  const refresh = async () => {
+    await Promise.all([client.store.fetch(target.id, { limit: 1 }), ...[source, target].map((one) => one.isChannel && client.loadAbout(one.id))]);
+    const outsiders = await findOutsiders(client, source, target).catch(() => undefined);
+    // The warning depends on who of the readers is a guest.
+    await client.people.learn(outsiders ?? (target.isChannel ? target.about?.users ?? [] : [target.name]));
+    return outsiders;
+  };
+  return within(refresh(), client.connection.state === 'online' ? PATIENCE : 0);
 }
 
-/** Other chats send a copy, so people expect the recipient to see it. @param {Client} client @param {Conversation} from @param {Conversation} to */
-function warningFor(client, from, to) {
-  const limit = limitOf(client, from, to);
+/**
+ * Other chats send a copy, so people expect the recipient to see it.
+ * @param {Client} client @param {Conversation} from @param {Conversation} to @param {string[]} [outsiders]
+ */
+function warningFor(client, from, to, outsiders) {
+  const limit = limitOf(client, from, to, outsiders);
   if (limit === 'partners') return t.forwarding.onlyPartners;
   if (limit === 'members') return t.forwarding.onlyMembers(labelOf(from));
   return limit && t.forwarding.notGuests(labelOf(from));

@@ -8,6 +8,12 @@ import { t } from '../settings.js';
  *   hooks?: {name: string, channel: string, to?: string}[], bots?: string[], tokens?: number, bot_tokens?: string[], invitation_links?: number}} Handover
  */
 
+/** One account may have thousands of channels or webhooks. So many of each are named. */
+const MOST_NAMED = 100;
+
+/** @param {string[]} lines @returns {string[]} */
+const cut = (lines) => (lines.length > MOST_NAMED ? [...lines.slice(0, MOST_NAMED), t.about.more(lines.length - MOST_NAMED)] : lines);
+
 /**
  * Lists what ends, and what passes to whom, when an account is deactivated.
  * @param {import('../logic/people.js').People} people @param {string} user @param {Handover} handover @returns {HTMLElement}
@@ -17,9 +23,9 @@ export function drawHandover(people, user, { channels = [], hidden_channels, hoo
   const heir = (/** @type {string | undefined} */ to) => (to ? people.inFull(to) : texts.admins);
   const lines = [
     people.get(user)?.admin && texts.role,
-    ...channels.map(({ channel, to, abandoned }) => (abandoned ? texts.abandoned(isolate(channel)) : texts.channel(isolate(channel), heir(to)))),
+    ...cut(channels.map(({ channel, to, abandoned }) => (abandoned ? texts.abandoned(isolate(channel)) : texts.channel(isolate(channel), heir(to))))),
     hidden_channels && texts.hidden(hidden_channels),
-    ...hooks.map(({ name, channel, to }) => texts.hook(isolate(name), isolate(channel), heir(to))),
+    ...cut(hooks.map(({ name, channel, to }) => texts.hook(isolate(name), isolate(channel), heir(to)))),
     ...bots.map((bot) => texts.bot(people.inFull(bot))),
     ...bot_tokens.map((bot) => texts.botToken(people.inFull(bot))),
     tokens && texts.tokens(tokens),

@@ -53,7 +53,7 @@ export class SecretsView extends View {
 
   /** @param {Token[]} tokens @returns {Promise<void>} */
   async #markReadTokens(tokens) {
-    if (!tokens.length || 'channel' in this.keys) return;
+    if (tokens.every(({ channel }) => channel)) return;
     const answer = await this.client.connection.ask('read_tokens');
     for (const token of tokens) {
       token.onlyReads = answer.ids.includes(token.id);

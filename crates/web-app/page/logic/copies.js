@@ -1,7 +1,9 @@
 /** The copy of a message, which is sent in place of a forward to people who may not read the original. */
+import { ACTIVE } from './finder/people.js';
 import { fenceFor } from './formatting.js';
 import { editable, referencesOf, withClosedBlock } from './forwards.js';
 import { SILENCER, WORD_LETTER } from './mentions.js';
+import { keyOf } from './names.js';
 import { CODE, flawOf } from './outgoing.js';
 import { isRoom } from './store.js';
 
@@ -20,17 +22,31 @@ const UNQUOTABLE = ['block', 'table', 'verbatim'];
 /**
  * Why some readers of one conversation could not read a message of another.
  * @param {Pick<import('./client.js').Client, 'user' | 'people'>} client @param {Conversation} from @param {Conversation} to
- * @returns {'partners' | 'members' | 'guests' | undefined}
+ * @param {string[]} [found] what `findOutsiders` has returned @returns {'partners' | 'members' | 'guests' | undefined}
  */
-export function limitOf({ user, people }, from, to) {
+export function limitOf({ user, people }, from, to, found) {
   if (from === to) return undefined;
   const insiders = new Set([user, ...membersOf(from)]);
-  const outsiders = membersOf(to).filter((reader) => !insiders.has(reader));
+  const outsiders = found ?? membersOf(to).filter((reader) => !insiders.has(reader));
   if (isPublic(from)) return outsiders.some((reader) => people.get(reader)?.guest) ? 'guests' : undefined;
   // Without its details, a channel may have anybody in it.
-  const isOpen = to.isChannel && (isPublic(to) || !to.about || !!to.about.unlisted);
+  const isOpen = to.isChannel && (isPublic(to) || !to.about || (!found && !!to.about.unlisted));
   if (!isOpen && !outsiders.length) return undefined;
   return isRoom(from) ? 'members' : 'partners';
+}
+
+/**
+ * The details of a large channel list only some members. So the chat is asked for a reader of `to` who could not read `from`.
+ * @param {Pick<import('./client.js').Client, 'connection'>} client @param {Conversation} from @param {Conversation} to
+ * @returns {Promise<string[] | undefined>} at most one, or nothing if the details tell
+ */
+export async function findOutsiders({ connection }, from, to) {
+  if (!from.isChannel || !(from.about?.unlisted || to.about?.unlisted)) return undefined;
+  /** @param {object} keys @returns {Promise<string[]>} */
+  const find = async (keys) => (await connection.ask('find_people', keys)).people.map((/** @type {{user: string}} */ { user }) => user);
+  if (to.isChannel) return find({ channel: to.name, outside: from.name, kinds: isPublic(from) ? ['guest'] : ACTIVE, others: true, limit: 1 });
+  const members = await find({ channel: from.name, query: to.name });
+  return members.map(keyOf).includes(keyOf(to.name)) ? [] : [to.name];
 }
 
 /** @param {Conversation} conversation @returns {boolean} */

@@ -41,8 +41,6 @@ export class Directory {
 
   #refresh = throttle(() => this.#fetch(), PAUSE);
   #fetchedAt = 0;
-  /** Whether a screen needs the whole list, however long it is. */
-  #needsAll = false;
   /** What was searched for texts in the present period. */
   #forTexts = { since: 0, queries: /** @type {Set<string>} */ (new Set()) };
   #chat;
@@ -65,12 +63,6 @@ export class Directory {
   /** The same for a timer, which skips a long list that is recent. */
   poll() {
     if (Date.now() - this.#fetchedAt >= lifetimeOf(this.total)) this.refresh();
-  }
-
-  /** Holds the whole list from now on. */
-  loadAll() {
-    this.#needsAll = true;
-    this.refresh();
   }
 
   /** Channels among which are those whose names begin a text. @param {string} text @returns {Listing[]} */
@@ -106,7 +98,7 @@ export class Directory {
       const before = names();
       // A chat that cannot search ignores the limit.
       const limit = this.isPartial ? FIRST_FEW : MOST_HELD;
-      const { channels, total, abandoned = [] } = await ask('directory', this.#needsAll ? undefined : { limit });
+      const { channels, total, abandoned = [] } = await ask('directory', { limit });
       this.#fetchedAt = Date.now();
       this.abandoned = abandoned;
       this.channels = channels.filter((/** @type {{group: boolean}} */ { group }) => !group);

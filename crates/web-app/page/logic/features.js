@@ -45,6 +45,11 @@ export class Features {
     return this.#services.includes(service);
   }
 
+  /** Whether all servidores know the keys that version 6 has added to the reads of people, channels and tokens. @returns {boolean} */
+  get knowsFilters() {
+    return (this.#version ?? 0) >= 6;
+  }
+
   /** @returns {Offer} */
   get offer() {
     return { version: this.#version, services: this.#services };

@@ -1,5 +1,4 @@
 import { alarm } from './alarm.js';
-import { isLong } from './long-lists.js';
 import { isolate, keyOf, labelsOf, personIn } from './names.js';
 import { PartialPeople } from './partial-people.js';
 import { Searches } from './searches.js';
@@ -30,8 +29,6 @@ export const isDeleted = (name) => name === DELETED || name.startsWith(`${DELETE
 const PAUSE = 1000;
 /** The time until a list that could not be fetched is requested again, in milliseconds. */
 const RETRY = 10_000;
-/** A longer list is not kept between visits. */
-const MOST_SAVED = 500;
 
 /**
  * An address that its owner erases must not stay in an administrator's browser, and an index means nothing after a restore.
@@ -75,8 +72,6 @@ export class People {
   #index;
   /** Set while the list is partial. @type {PartialPeople | undefined} */
   #partial;
-  /** Whether a screen needs the whole list, however long it is. */
-  #needsAll = false;
   #chat;
   #fetched;
   #user;
@@ -225,12 +220,6 @@ export class People {
     this.#partial ??= new PartialPeople(this.#chat.ask, holder, this.#user);
   }
 
-  /** Holds the whole list from now on. */
-  loadAll() {
-    this.#needsAll = true;
-    if (this.#partial) this.refresh();
-  }
-
   /** Everybody in the list, also those who were removed, in the order of registration. @returns {Person[]} */
   all() {
     return [...this.#people.values()];
@@ -268,14 +257,14 @@ export class People {
 
   /** What to show at the next visit, until the chat answers. @returns {Person[]} */
   save() {
-    return this.#isTooLongToSave ? [] : this.all().map(toSave);
+    return this.#partial ? [] : this.all().map(toSave);
   }
 
   /** The same for some people of a list that is too long for `save`. @param {string[]} users @returns {Person[]} */
   saveSome(users) {
-    if (!this.#isTooLongToSave) return [];
+    if (!this.#partial) return [];
     const distinct = [...new Set(users)].filter((user) => !isDeleted(user));
-    for (const user of distinct) if (!this.has(user)) this.#partial?.wantLater(user);
+    for (const user of distinct) if (!this.has(user)) this.#partial.wantLater(user);
     return distinct.flatMap((user) => this.#people.get(keyOf(user)) ?? []).map(toSave);
   }
 
@@ -284,18 +273,11 @@ export class People {
     if (!this.#people.size) this.#adopt(people);
   }
 
-  /** @returns {boolean} */
-  get #isTooLongToSave() {
-    return !!this.#partial || this.#people.size > MOST_SAVED;
-  }
-
   /** Fetches the list now. @returns {Promise<void>} */
   async fetch() {
     this.searches.outdate();
     try {
-      if (!this.#partial || this.#needsAll) {
-        if (!(await this.#fetchWhole())) return;
-      }
+      if (!this.#partial && !(await this.#fetchWhole())) return;
       if (this.#partial) {
         await this.#partial.refresh();
         this.#fetched([]);
@@ -312,14 +294,12 @@ export class People {
   async #fetchWhole() {
     const number = ++this.#fetches;
     const fetched = await this.#read();
-    if (number < this.#adopted) return false;
+    if (number < this.#adopted || this.#partial) return false;
     if (!fetched) {
       this.assumeMany();
       return true;
     }
     [this.#adopted, this.#index] = [number, fetched.index];
-    this.#partial?.forgetIndex();
-    this.#partial = undefined;
     this.#replace(fetched.people);
     return true;
   }
@@ -356,44 +336,27 @@ export class People {
   }
 
   /**
-   * Fetches only what has changed, if the list is long or a guest's, and the chat still knows that.
+   * Fetches only what has changed, if the list is a guest's, and the chat still knows that.
    * @returns {Promise<Fetched | undefined>} nothing if the list turns out too long to hold
    */
   #read() {
-    const isGuest = this.get(this.#user)?.guest;
-    return this.#index && (isLong(this.size) || isGuest) ? this.#update() : this.#list();
+    return this.#index && this.get(this.#user)?.guest ? this.#update() : this.#list();
   }
 
   /** @returns {Promise<Fetched | undefined>} */
   async #update() {
     const list = this.all();
-    const me = this.get(this.#user);
-    const { people, gaps = [], index, stale } = await this.#chat.ask('people_updates', { since: this.#index });
-    for (const { after, before } of gaps) {
-      const previous = list.findIndex(({ user }) => user === after);
-      const next = before ? list.findIndex(({ user }) => user === before) : list.length;
-      if ((after && previous < 0) || next <= previous) return this.#list();
-      list.splice(previous + 1, next - previous - 1);
-    }
+    const { people, index, stale } = await this.#chat.ask('people_updates', { since: this.#index });
     const known = new Map([...list, ...people].map((person) => [person.user, person]));
-    const { admin, guest } = known.get(this.#user) ?? {};
     // Another role sees other people, and other things about them.
-    if (stale || admin !== me?.admin || guest !== me?.guest) return this.#list();
+    if (stale || !known.get(this.#user)?.guest) return this.#list();
     return { people: [...known.values()], index };
   }
 
   /** @returns {Promise<Fetched | undefined>} */
   async #list() {
-    const { ask } = this.#chat;
-    for (let after, index, people = []; ;) {
-      const page = await ask('people', { after });
-      people.push(...page.people);
-      index ??= page.index;
-      const isTooLong = page.next != null || isLong(people.length);
-      if (isTooLong && !this.#needsAll && !isLong(this.#people.size)) return undefined;
-      if (page.next == null) return { people, index };
-      after = page.next;
-    }
+    const { people, next, index } = await this.#chat.ask('people');
+    return next == null ? { people, index } : undefined;
   }
 
   /** @param {Person[]} people */

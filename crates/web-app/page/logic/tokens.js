@@ -1,7 +1,7 @@
 /** Recognizes tokens in texts, and writes the addresses and commands that use them. */
 import { shellWord } from './addresses.js';
 
-/** A token or a hook, as the service `tokens` reports it. @typedef {{id: number, name: string, user: string, created: string, bot?: boolean}} Token */
+/** A token or a hook, as the service `tokens` reports it. @typedef {{id: number, name: string, user: string, created: string, bot?: boolean, channel?: string}} Token */
 
 /** Whether a text contains the token of an account or a hook. @param {string} text @returns {boolean} */
 export const holdsToken = (text) => /(papo|hook)\\?_[\da-f]{40}/i.test(text);

@@ -46,7 +46,8 @@ fn search_channels(
             || fit(&fold(&chat.channels.subjects.get(&channel).filter(|_| !query.by_name)?.text));
         let best = by_name.or_else(by_subject)?;
         let is_visible = chat.channels.may_read(Some(user), channel) && !chat.channels.is_group(channel);
-        let is_wanted = query.kinds.is_empty() || query.kinds.contains(&kind_of(chat, channel));
+        let is_wanted = (query.kinds.is_empty() || query.kinds.contains(&kind_of(chat, channel)))
+            && (!query.default || chat.channels.defaults.contains(&channel));
         (is_visible && is_wanted).then(|| Ranked {
             is_by_subject: by_name.is_none(),
             fit: best,
@@ -56,7 +57,14 @@ fn search_channels(
             channel,
         })
     };
-    chat.channels.names.listed().filter_map(rank).collect()
+    match &query.member {
+        // An unknown name gets no refusal, because a guest must not learn which accounts exist.
+        Some(name) => {
+            let member = chat.accounts.named_user(name).into_iter();
+            member.flat_map(|member| chat.channels.channels_of(member)).filter_map(rank).collect()
+        }
+        None => chat.channels.names.listed().filter_map(rank).collect(),
+    }
 }
 
 impl QueryRule for FindChannels {

@@ -72,14 +72,20 @@ fn search_people(keys: &FindPeople, asker: &Asker<'_>, me: Index) -> Result<Matc
         is_of_kind
             && !is_left_out
             && (!keys.admins || chat.accounts.is_admin(user))
+            && (!keys.unclaimed || chat.accounts.is_unused(user))
             && (!is_guest || chat.channels.may_see(me, user))
     };
-    let wants_hooks = keys.kinds.contains(&AccountKind::Hook) && among.is_none() && !keys.admins;
+    let wants_hooks =
+        keys.kinds.contains(&AccountKind::Hook) && among.is_none() && !keys.admins && !keys.unclaimed;
     let hooks = wants_hooks.then(|| chat.channels.hooks_seen_by(me)).into_iter().flatten();
     let hooks: Vec<_> = hooks.map(|hook| (hook, fold(chat.accounts.user_names().display(hook)))).collect();
+    let by_address = keys.by_address && !keys.query.is_empty() && asker.administrator().is_ok();
+    let address_of = |user| by_address.then(|| chat.accounts.email(user)).flatten().map(fold);
     let results_by = |fit: fn(&NameQuery, &str) -> Option<Fit>| -> Vec<_> {
         let accounts = candidates(chat, among).filter_map(|(user, spelling)| {
-            let best = spelling.names().filter_map(|name| fit(&query, name)).min()?;
+            let address = address_of(user);
+            let best =
+                spelling.names().chain(address.as_deref()).filter_map(|name| fit(&query, name)).min()?;
             is_wanted(user, spelling).then_some((best, ByName(spelling.shown()), user))
         });
         let hooks =

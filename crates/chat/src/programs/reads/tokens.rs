@@ -19,8 +19,13 @@ impl QueryRule for Tokens {
                 None => None,
             };
         let is_wanted = |token: &&Token| match token.purpose {
-            Purpose::Hook(of) => channel.map_or(user == OPERATOR, |channel| channel == of),
-            Purpose::Account(_) => channel.is_none() && programs::may_manage_token(chat, user, token),
+            Purpose::Hook(of) if channel.is_some() => channel == Some(of),
+            Purpose::Hook(_) => {
+                user == OPERATOR || self.hooks && programs::may_manage_token(chat, user, token)
+            }
+            Purpose::Account(_) => {
+                channel.is_none() && !self.hooks && programs::may_manage_token(chat, user, token)
+            }
         };
         let mut tokens: Vec<_> = chat.programs.tokens.by_id.values().filter(is_wanted).collect();
         tokens.sort_by_key(|token| token.entry);

@@ -89,6 +89,33 @@ fn a_search_counts_only_the_kinds_of_accounts_that_it_asks_for() {
 }
 
 #[test]
+fn only_administrators_find_accounts_by_their_addresses() {
+    let mut chat = company(&[]);
+    chat.must("eva", "provision", json!({"name": "nova"}));
+    chat.must("eva", "email", json!({"user": "nova", "email": "Contato@obras.example"}));
+    for (asker, keys, expected) in [
+        ("eva", json!({"query": "contato@obras", "by_address": true}), "nova of 1"),
+        ("eva", json!({"query": "contato@obras"}), " of 0"),
+        ("ana", json!({"query": "contato@obras", "by_address": true, "similar": true}), " of 0"),
+        ("eva", json!({"unclaimed": true}), "nova of 1"),
+    ] {
+        assert_eq!(find_people(&mut chat, asker, keys.clone()), expected, "{asker}: {keys}");
+    }
+}
+
+#[test]
+fn one_read_lists_the_hooks_of_all_channels_that_the_asker_moderates() {
+    let mut chat = company(&[]);
+    chat.must("ana", "hook", json!({"name": "alertas", "channel": "geral"}));
+    chat.must("ana", "hook", json!({"name": "segredos", "channel": "cofre"}));
+    chat.must("ana", "token", json!({"name": "script"}));
+    for (asker, expected) in [("ana", "alertas segredos"), ("eva", "alertas"), ("bia", "")] {
+        let found = chat.ask(asker, "tokens", json!({"hooks": true})).expect("they may ask");
+        assert_eq!(names(&found["tokens"], "name").join(" "), expected, "{asker}");
+    }
+}
+
+#[test]
 fn numbers_in_names_are_listed_by_their_values() {
     let mut chat =
         company(&[("ana", "Sala 10"), ("bia", "Sala 9b"), ("caio", "Sala 009"), ("dora", "Sala A")]);
@@ -146,12 +173,13 @@ fn a_guest_learns_nothing_about_other_people_and_channels() {
 
 #[test]
 fn channels_are_found_by_their_names_before_their_subjects() {
-    let mut chat = team();
+    let mut chat = company(&[]);
     for channel in ["obras", "antigo", "sobras", "obras-2025"] {
         chat.must("ana", "channel", json!({"channel": channel}));
     }
     chat.must("ana", "rename", json!({"channel": "antigo", "title": "Óbras novas"}));
     chat.must("ana", "archive", json!({"channel": "obras-2025"}));
+    chat.must("eva", "default_channel", json!({"channel": "sobras"}));
     chat.must("ana", "subject", json!({"channel": "geral", "subject": "Obras"}));
     chat.must("ana", "group", json!({"users": ["bia", "caio"]}));
     for (asker, keys, expected) in [
@@ -161,6 +189,10 @@ fn channels_are_found_by_their_names_before_their_subjects() {
         ("bia", json!({"query": "obras", "offset": 3, "limit": 1}), "sobras of 5"),
         ("bia", json!({"query": "obras", "by_name": true, "kinds": ["public"]}), "obras antigo sobras of 3"),
         ("bia", json!({"kinds": ["private", "archived"]}), "cofre obras-2025 of 2"),
+        ("bia", json!({"default": true}), "sobras of 1"),
+        ("ana", json!({"member": "bia"}), "cofre geral of 2"),
+        ("caio", json!({"member": "bia"}), "geral of 1"),
+        ("caio", json!({"member": "ninguem"}), " of 0"),
         ("bia", json!({"limit": 2, "largest": true}), "geral cofre of 6"),
         ("bia", json!({"query": "cofer", "similar": true}), "cofre of 1"),
         ("caio", json!({"query": "cofre", "similar": true}), " of 0"),

@@ -4,6 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::directory::ChannelEntry;
+use crate::log::{NameKind, NameRef};
 use crate::name_search::NameQuery;
 use crate::query::{Audience, BadKey, Limit, QueryFacts, QueryHandler};
 
@@ -25,6 +26,12 @@ pub struct FindChannels {
     /// The kinds to find. Without any, it finds all.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub kinds: BTreeSet<ChannelKind>,
+    /// Whether to search only the channels that new accounts join.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub default: bool,
+    /// Searches only the channels of this account.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub member: Option<NameRef>,
     /// How many of the best results to skip.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub offset: Option<usize>,
@@ -73,6 +80,10 @@ impl QueryHandler for FindChannels {
             is_live: false,
             compares_timestamps: false,
         }
+    }
+
+    fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
+        self.member.iter_mut().map(|name| (NameKind::User, name)).collect()
     }
 
     fn check(&self) -> Result<(), BadKey> {

@@ -37,6 +37,12 @@ pub struct FindPeople {
     /// Whether to search only the administrators.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub admins: bool,
+    /// Whether to search only the accounts that nobody has used yet.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub unclaimed: bool,
+    /// Whether to search the e-mail addresses too. It counts only for administrators.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub by_address: bool,
     /// How many of the best results to skip.
     #[serde(default)]
     pub offset: usize,

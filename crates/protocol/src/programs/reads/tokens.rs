@@ -10,6 +10,9 @@ pub struct Tokens {
     /// The channel whose hooks are wanted. The asker moderates it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub channel: Option<NameRef>,
+    /// Whether the hooks of all channels that the asker moderates are wanted instead of the tokens. A `channel` overrides it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub hooks: bool,
 }
 
 /// Tokens, without their secrets.

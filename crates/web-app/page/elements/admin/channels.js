@@ -14,16 +14,16 @@ import { AllHandles } from './handles.js';
 
 const texts = t.admin.channels;
 
-/** @type {Record<string, (listing: Listing) => boolean | undefined>} */
+/** @type {Record<string, import('../../logic/finder/channels.js').ChannelScope>} */
 const FILTERS = {
-  all: () => true,
-  default: (listing) => listing.default,
-  private: (listing) => listing.private,
-  archived: (listing) => listing.archived,
+  all: {},
+  default: { isDefault: true },
+  private: { kinds: ['private'] },
+  archived: { kinds: ['archived'] },
 };
 
-/** @param {import('../../logic/client.js').Client} client @param {string} filter */
-const finderOf = (client, filter) => channelFinder(client, { managed: FILTERS[filter], bySubject: true, similar: true });
+/** @param {import('../../logic/client.js').Client} client @param {string} filter @param {number} first */
+const finderOf = (client, filter, first) => channelFinder(client, { ...FILTERS[filter], bySubject: true, similar: true }, first);
 
 class ManagedChannels extends ChannelList {
   isWhole = true;
@@ -60,8 +60,8 @@ class ChannelsSection extends View {
     const abandoned = Object.assign(new AbandonedChannels(), { client });
     const handles = Object.assign(new AllHandles(), { client });
     this.#list.client = client;
-    this.#counters = new Map(Object.keys(FILTERS).map((name) => [name, finderOf(client, name)]));
-    this.#list.finder = finderOf(client, this.#chosen);
+    this.#counters = new Map(Object.keys(FILTERS).map((name) => [name, finderOf(client, name, 1)]));
+    this.#list.finder = finderOf(client, this.#chosen, this.#list.limit);
     this.replaceChildren(abandoned, handles, filterField(this.#list, t.browse.search), this.#filters, h('p', { class: 'hint' }, texts.hint), this.#list);
   }
 
@@ -72,7 +72,7 @@ class ChannelsSection extends View {
   /** @param {string} name */
   #choose(name) {
     this.#chosen = name;
-    this.#list.finder = finderOf(this.client, name);
+    this.#list.finder = finderOf(this.client, name, this.#list.limit);
     this.client.changed();
   }
 }

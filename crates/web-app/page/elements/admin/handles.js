@@ -22,9 +22,10 @@ export class AllHandles extends Review {
 
   update() {
     const { handles, directory, people } = this.client;
-    const names = new Map(directory.channels?.map((listing) => [listing.channel, nameOf(listing)]));
+    // In a large chat, each channel's present name costs a search.
+    const presentName = (/** @type {string} */ channel) => nameOf((this.isOpen && directory.get(channel)) || { channel });
     const items = handles.all.map(({ handle, channel, by }) => {
-      const place = channel ? `#${isolate(names.get(channel) ?? channel)}` : texts.hidden;
+      const place = channel ? `#${isolate(presentName(channel))}` : texts.hidden;
       return { handle, detail: by ? `${place} · ${texts.setBy(people.inSentence(by))}` : place };
     });
     this.show(items, { key: ({ handle }) => handle, isSame: (item, before) => item.detail === before.detail, create: (item) => this.#draw(item) });

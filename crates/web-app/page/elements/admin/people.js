@@ -15,18 +15,18 @@ import { drawSymbol } from '../symbol.js';
 import { View } from '../view.js';
 import { filterBar } from './filters.js';
 
-/** @type {Record<string, (person: import('../../logic/people.js').Person) => boolean | undefined>} */
+/** @type {Record<string, import('../../logic/finder/people.js').PeopleScope>} */
 const FILTERS = {
-  all: () => true,
-  admins: ({ admin, removed }) => admin && !removed,
-  guests: ({ guest, removed }) => guest && !removed,
-  bots: ({ bot, removed }) => bot && !removed,
-  unused: ({ unclaimed, bot, removed }) => unclaimed && !bot && !removed,
-  deactivated: ({ removed }) => removed,
+  all: { kinds: ALL_ACCOUNTS, activeFirst: true },
+  admins: { admins: true },
+  guests: { kinds: ['guest'] },
+  bots: { kinds: ['bot'] },
+  unused: { kinds: ['person', 'guest'], unclaimed: true },
+  deactivated: { kinds: ['deactivated'] },
 };
 
-/** @param {import('../../logic/client.js').Client} client @param {string} filter */
-const finderOf = (client, filter) => peopleFinder(client, { kinds: ALL_ACCOUNTS, managed: FILTERS[filter], similar: true });
+/** @param {import('../../logic/client.js').Client} client @param {string} filter @param {number} first */
+const finderOf = (client, filter, first) => peopleFinder(client, { ...FILTERS[filter], byAddress: true, similar: true }, first);
 
 /** A row opens what administrators do with the account. */
 class AccountList extends PeopleList {
@@ -78,8 +78,8 @@ class PeopleSection extends View {
     const refused = Object.assign(new RefusedLogins(), { client });
     const doubles = Object.assign(new Doubles(), { client });
     this.#list.client = client;
-    this.#counters = new Map(Object.keys(FILTERS).map((name) => [name, finderOf(client, name)]));
-    this.#list.finder = finderOf(client, this.#chosen);
+    this.#counters = new Map(Object.keys(FILTERS).map((name) => [name, finderOf(client, name, 1)]));
+    this.#list.finder = finderOf(client, this.#chosen, this.#list.limit);
     this.replaceChildren(refused, doubles, filterField(this.#list, t.admin.people.search), this.#filters, this.#list);
   }
 
@@ -90,7 +90,7 @@ class PeopleSection extends View {
   /** @param {string} name */
   #choose(name) {
     this.#chosen = name;
-    this.#list.finder = finderOf(this.client, name);
+    this.#list.finder = finderOf(this.client, name, this.#list.limit);
     this.client.changed();
   }
 }

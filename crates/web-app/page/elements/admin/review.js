@@ -17,7 +17,13 @@ export class Review extends View {
 
   build() {
     const { hint, isUrgent } = this.#caption;
-    this.replaceChildren(h('details', { class: 'review', open: isUrgent }, this.#summary, h('p', { class: 'hint' }, hint), this.#list, this.#note));
+    const options = { class: 'review', open: isUrgent, ontoggle: () => this.update() };
+    this.replaceChildren(h('details', options, this.#summary, h('p', { class: 'hint' }, hint), this.#list, this.#note));
+  }
+
+  /** Whether the items are in sight. @returns {boolean} */
+  get isOpen() {
+    return !!this.querySelector('details')?.open;
   }
 
   /**

@@ -1,13 +1,14 @@
 import { button, h, icon } from '../../dom.js';
+import { nameOf, UNARCHIVED } from '../../logic/finder/channels.js';
+import { PAGE } from '../../logic/finder/finder.js';
 import { isolate } from '../../logic/names.js';
+import { RequestError } from '../../logic/request-error.js';
 import { section } from '../../parts/forms.js';
 import { reportFailure } from '../../parts/submission.js';
 import { t } from '../../settings.js';
 import { pickChannel } from '../pickers.js';
 import { View } from '../view.js';
 
-/** The chat lists members by channel, so each channel costs a request. This many are searched at a time. */
-const STEP = 100;
 const texts = t.bots.channels;
 
 /** The channels of a bot, as far as the user can see them. Until the bot exists, they are only chosen. */
@@ -15,8 +16,6 @@ export class BotChannels extends View {
   bot = '';
   /** By their present names. @type {Set<string>} */
   #channels = new Set();
-  /** Undefined until the search begins. @type {string[] | undefined} */
-  #unsearched;
   #isSearching = false;
   #error = '';
 
@@ -30,12 +29,10 @@ export class BotChannels extends View {
       this.querySelector('button')?.focus();
       this.#show(this.#change('remove', channel));
     }, '', { 'aria-label': texts.remove(isolate(channel)) });
-    const left = this.#unsearched?.length;
     return [section({ title: texts.title, hint: texts.hint, level: 'h3', action: button(t.bots.add, add, '', { name: 'add-channel', 'aria-label': texts.add }) },
       h('div', { class: 'chips' }, [...this.#channels].map(chip)),
       h('p', { class: 'error', role: 'alert' }, this.#error),
-      this.#isSearching ? h('p', { class: 'hint' }, t.loading)
-        : !!left && h('p', { class: 'hint' }, t.admin.programs.unsearched(left), ' ', button(t.admin.programs.searchOn, () => this.#search(), 'link')))];
+      this.#isSearching && h('p', { class: 'hint' }, t.loading))];
   }
 
   /** Adds a new bot to the chosen channels. @param {string} bot @returns {Promise<string[]>} a sentence for each refusal */
@@ -67,25 +64,16 @@ export class BotChannels extends View {
     return '';
   }
 
-  /** The user's own channels come first, since a bot is most likely in those. @returns {Promise<string[]>} */
-  async #listChannels() {
-    /** @type {(import('../../logic/directory.js').Listing & {group: boolean})[]} */
-    const all = (await this.client.connection.ask('directory')).channels;
-    return all.filter(({ group, archived }) => !group && !archived).sort((a, b) => Number(b.joined) - Number(a.joined)).map(({ channel, title }) => title ?? channel);
-  }
-
   /** @returns {Promise<void>} */
   async #search() {
-    [this.#isSearching, this.#error] = [true, ''];
-    this.update();
+    const { connection, features } = this.client;
+    this.#isSearching = true;
     try {
-      this.#unsearched ??= await this.#listChannels();
-      for (const channel of this.#unsearched.slice(0, STEP)) {
-        if (!this.isConnected) break;
-        const about = await this.client.connection.ask('about', { channel })
-          .catch((failure) => (failure.reason === 'no_such_channel' ? undefined : Promise.reject(failure)));
-        if (about?.users.includes(this.bot)) this.#channels.add(channel);
-        this.#unsearched.shift();
+      if (!features.knowsFilters) throw new RequestError({ reason: 'upgrade_unfinished' });
+      for (let offset = 0, total = 1; offset < total; offset += PAGE) {
+        const found = await connection.ask('find_channels', { member: this.bot, kinds: UNARCHIVED, offset, limit: PAGE });
+        for (const listing of found.channels) this.#channels.add(nameOf(listing));
+        ({ total } = found);
       }
     } catch (/** @type {any} */ failure) {
       this.#error = t.errorText(failure);

@@ -13,8 +13,7 @@ import { sortedByName } from './order.js';
  * @property {boolean} [bySubject]  Whether subjects are searched too.
  * @property {boolean} [largest]  Whether the largest come first.
  * @property {boolean} [similar]  Whether typos are forgiven if no channel is found otherwise.
- * @property {(listing: Listing) => boolean | undefined} [managed]  Selects channels for an administrator. The chat cannot search for
- *   these, so the whole list is fetched.
+ * @property {boolean} [isDefault]  Only those that newcomers join.
  */
 
 /** @type {ChannelKind[]} */
@@ -41,14 +40,13 @@ class ChannelSource {
     this.#store = store;
     this.#scope = scope;
     this.searches = directory.searches;
-    this.keys = { kinds: scope.kinds, by_name: !scope.bySubject, largest: scope.largest, similar: scope.similar };
-    if (scope.managed) directory.loadAll();
+    this.keys = { kinds: scope.kinds, by_name: !scope.bySubject, largest: scope.largest, similar: scope.similar, default: scope.isDefault };
   }
 
   /** @returns {'whole' | 'partial' | 'awaited'} */
   get holding() {
     const { channels, isPartial } = this.#directory;
-    if (!channels || (this.#scope.managed && isPartial)) return 'awaited';
+    if (!channels) return 'awaited';
     return isPartial ? 'partial' : 'whole';
   }
 
@@ -74,8 +72,8 @@ class ChannelSource {
 
   /** @param {Listing} listing @returns {boolean} */
   includes(listing) {
-    const { kinds, managed = () => true } = this.#scope;
-    return (!kinds || kinds.includes(kindOf(listing))) && !!managed(listing);
+    const { kinds, isDefault } = this.#scope;
+    return (!kinds || kinds.includes(kindOf(listing))) && (!isDefault || !!listing.default);
   }
 
   /** @param {Listing[]} found @returns {Listing[]} */

@@ -15,8 +15,10 @@ import { sortedByName } from './order.js';
  * @property {Conversation} [outside]  Not its members.
  * @property {boolean} [others]  Not the user.
  * @property {boolean} [similar]  Whether typos are forgiven if nobody is found otherwise.
- * @property {(person: Account) => boolean | undefined} [managed]  Selects accounts for an administrator, who also finds them by address.
- *   The chat cannot search for these, so the whole list is fetched.
+ * @property {boolean} [admins]  Only administrators.
+ * @property {boolean} [unclaimed]  Only accounts that nobody has used yet.
+ * @property {boolean} [byAddress]  Whether e-mail addresses are searched too, which only administrators see.
+ * @property {boolean} [activeFirst]  Whether deactivated accounts come last, in a list that the tab holds whole.
  */
 
 /** @type {AccountKind[]} */
@@ -44,18 +46,16 @@ class PeopleSource {
     this.#people = people;
     this.#user = user;
     this.#scope = { kinds: ACTIVE, ...scope };
-    const { kinds, channel, outside, others, similar } = this.#scope;
+    const { kinds, channel, outside, others, similar, admins, unclaimed, byAddress } = this.#scope;
     this.searches = people.searches;
-    this.keys = { kinds, channel: channel?.name, outside: outside?.name, others, similar };
-    if (scope.managed) people.loadAll();
+    this.keys = { kinds, channel: channel?.name, outside: outside?.name, others, similar, admins, unclaimed, by_address: byAddress };
   }
 
   /** @returns {'whole' | 'partial' | 'awaited'} */
   get holding() {
     const { hasAnswer, isPartial } = this.#people;
-    const { kinds, managed } = this.#scope;
-    if (!hasAnswer || (managed && isPartial)) return 'awaited';
-    return isPartial || !this.#knowsMembers || kinds.includes('hook') ? 'partial' : 'whole';
+    if (!hasAnswer) return 'awaited';
+    return isPartial || !this.#knowsMembers || this.#scope.kinds.includes('hook') ? 'partial' : 'whole';
   }
 
   /** @returns {unknown[]} */
@@ -87,25 +87,25 @@ class PeopleSource {
 
   /** @param {Account} account @returns {boolean} */
   includes(account) {
-    const { kinds, outside, others, managed = () => true } = this.#scope;
+    const { kinds, outside, others, admins, unclaimed } = this.#scope;
     const isLeftOut = (others && account.user === this.#user) || outside?.about?.users.includes(account.user);
-    return kinds.includes(kindOfAccount(account)) && !isLeftOut && !!managed(account);
+    return kinds.includes(kindOfAccount(account)) && !isLeftOut && (!admins || !!account.admin) && (!unclaimed || !!account.unclaimed);
   }
 
   /** @param {Account[]} found @returns {Account[]} */
   held(found) {
-    const { channel, managed } = this.#scope;
+    const { channel, activeFirst } = this.#scope;
     const members = channel?.about?.users.filter((user) => !this.#people.isPartial || this.#people.has(user));
     // Somebody whom the details of a large channel do not list may still be a member.
     const known = channel || !this.#knowsMembers ? members?.map((user) => this.#personOf(user)) ?? [] : this.#people.all();
     const distinct = new Map([...found, ...known].map((account) => [this.keyOf(account), account]));
     const sorted = sortedByName([...distinct.values()], ({ user, display_name }) => display_name ?? user);
-    return managed ? sorted.sort((a, b) => +!!a.removed - +!!b.removed) : sorted;
+    return activeFirst && this.holding === 'whole' ? sorted.sort((a, b) => +!!a.removed - +!!b.removed) : sorted;
   }
 
   /** @param {Account[]} accounts @param {string} query @returns {Account[]} */
   search(accounts, query) {
-    const { similar, managed } = this.#scope;
-    return (similar ? searchLoosely : search)(accounts, query, ({ user, display_name, email }) => [user, display_name, managed && email]);
+    const { similar, byAddress } = this.#scope;
+    return (similar ? searchLoosely : search)(accounts, query, ({ user, display_name, email }) => [user, display_name, byAddress ? email : undefined]);
   }
 }

@@ -29,9 +29,7 @@ export default {
     hooksHint: 'Endereços pelos quais outras ferramentas publicam em um canal.',
     addHook: 'Adicionar webhook',
     noHooks: 'Nenhum dos canais que você vê tem um webhook.',
-    /** @param {number} n */
-    unsearched: (n) => (n === 1 ? 'Falta buscar em 1 canal.' : `Falta buscar em ${n.toLocaleString('pt-BR')} canais.`),
-    searchOn: 'Continuar a busca',
+    hooksLater: 'Até a atualização do chat terminar, procure os webhooks nas configurações dos canais.',
     tokens: 'Tokens pessoais',
     tokensHint: 'Cada pessoa só vê os seus. Encerrar as sessões de alguém, em Pessoas, também revoga os tokens dessa pessoa.',
   },

@@ -120,7 +120,7 @@ impl Reader {
         else {
             return Err(unexpected());
         };
-        let QueryReply::Tokens(mut list) = self.read(Tokens { channel: None }).await? else {
+        let QueryReply::Tokens(mut list) = self.read(Tokens::default()).await? else {
             return Err(unexpected());
         };
         let local_time = json!(self.read(LocalTime::of(person.user.as_str().into())).await?);
