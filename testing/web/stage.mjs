@@ -109,7 +109,7 @@ export async function chooseAtName(page, action) {
   await page.click(`.popup [data-action=${action}]`);
 }
 
-/** @param {object} page @param {'profile' | 'notifications' | 'appearance' | 'security'} tab */
+/** @param {object} page @param {'profile' | 'notifications' | 'appearance' | 'security' | 'usage'} tab */
 export async function openSettings(page, tab) {
   await chooseAtName(page, 'settings');
   await page.click(`dialog [data-tab=${tab}]`);

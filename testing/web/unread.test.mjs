@@ -63,3 +63,27 @@ test('what release 0.2.0 has left in a browser still opens', async () => {
   const { gateway, client } = await Session.open(shelf);
   assert.deepEqual([gateway.socket.sent[0].positions, client.store.list().people.map(titleOf), client.waiting()], ['here', ['Bia Lima'], 2]);
 });
+
+test('without room, a message fails at once and keeps its text, and a marker is repeated only after minutes', async () => {
+  for (const reason of ['disk_full', 'write_quota']) {
+    const refusal = { event: 'answer', outcome: 'refused', reason };
+    const shelf = new Shelf();
+    shelf.setItem('papo:ana:state', JSON.stringify({ conversations: { '#geral': { joined: true, heard: 90, read: 80, unread: 2, mentions: 0 } } }));
+    const page = await Session.open(shelf);
+    const waitFor = async (seconds) => {
+      for (let second = 0; second < seconds; second += 5) {
+        page.gateway.tell({ event: 'ping' });
+        await page.wait(5000);
+      }
+    };
+    await page.report(counts(100, { unread: 60, last: 90 }));
+    page.client.say('#geral', 'não cabe');
+    await page.wait(1000);
+    for (const service of ['read', 'publish']) await page.answer(service, refusal);
+    await waitFor(60);
+    assert.deepEqual([page.open('read'), page.open('publish')], [[], []]);
+    assert.deepEqual(page.client.connection.outbox.writes.map(({ request, failure }) => [request.message, failure.reason]), [['não cabe', reason]]);
+    await waitFor(250);
+    assert.deepEqual([page.open('read').length, page.open('publish')], [1, []]);
+  }
+});

@@ -11,6 +11,7 @@ import { askSession } from '../session.js';
 import { t } from '../settings.js';
 import { openAccessReview } from './access-review.js';
 import { deleteAccount } from './account-deletion.js';
+import { cleanUp, mayCleanUp } from './clean-up.js';
 import { withCode } from './code.js';
 import { explain } from './complaint.js';
 import { twinWarnings } from './doubles.js';
@@ -68,6 +69,7 @@ export function openManagement(client, user) {
     ['review', 'search', !unclaimed, review],
     ['readmit', 'check', removed && !bot, reactivate],
     ['remove', 'leave', isActive && !isSelf, deactivate],
+    ['cleanUp', 'trash', mayCleanUp(client, user), cleanUp],
     ['deleteMessages', 'trash', isMember && !isProtected, deleteMessages],
     ['delete', 'trash', isMember && !isProtected, deleteAccount],
   ]);

@@ -11,13 +11,14 @@ import { ChannelDefault, DeviceStatus, PauseControl } from './notification-parts
 import { profileSettings } from './profile.js';
 import { SecuritySettings } from './security-settings.js';
 import { SoundControl } from './sound-control.js';
+import { ownUsage } from './usage.js';
 import { WorkingHoursControl } from './working-hours.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 
 const texts = t.preferences;
 
-/** @param {Client} client @param {'profile' | 'notifications' | 'appearance' | 'security'} [tab] @returns {void} */
+/** @param {Client} client @param {'profile' | 'notifications' | 'appearance' | 'security' | 'usage'} [tab] @returns {void} */
 export function openSettings(client, tab) {
   const close = () => dialog.close();
   const dialog = openDialog({ title: t.settings.title, kind: 'large' }, tabs(t.settings.title, [
@@ -25,6 +26,7 @@ export function openSettings(client, tab) {
     { name: 'notifications', label: texts.tabs.notifications, create: () => notificationSettings(client) },
     { name: 'appearance', label: texts.tabs.appearance, create: appearanceSettings },
     { name: 'security', label: texts.tabs.security, create: () => Object.assign(new SecuritySettings(), { client, close }) },
+    { name: 'usage', label: texts.tabs.usage, create: () => ownUsage(client) },
   ], tab));
   dialog.classList.add('settings');
 }

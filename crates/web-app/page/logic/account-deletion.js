@@ -8,7 +8,7 @@ const LONGEST_PAUSE = 10_000;
 /**
  * The chat keeps the account until its messages are gone. So the steps can be repeated, wherever they have stopped.
  * @param {Pick<import('./connection.js').Connection, 'ask'>} connection @param {string} user
- * @param {{first: ('deactivate' | 'delete_messages')[], waiting: () => void, signal: AbortSignal}} options
+ * @param {{first: ('deactivate' | 'delete_messages' | 'delete_creations')[], waiting: () => void, signal: AbortSignal}} options
  *   `waiting` is called while the messages are being deleted
  * @returns {Promise<boolean>} false if the signal has stopped it
  */

@@ -1,5 +1,5 @@
 import { isMention, Progress } from './progress.js';
-import { PASSING } from './request-error.js';
+import { NO_ROOM, PASSING } from './request-error.js';
 import { placeOf } from './store.js';
 import { throttle } from './throttle.js';
 import { adopt, counterOf, countersOf, isAhead, recount } from './unread.js';
@@ -16,6 +16,8 @@ import { detailsOfMark, isReadingMark, isTick, messagesFrom, showMarks, threadOf
 const PAUSE = 1000;
 /** How long a request may stay without effect on the counts before it is repeated. */
 const REPEAT = 5000;
+/** The same if the chat has no room for it. */
+const LATE_REPEAT = 300_000;
 
 /** Exchanges with the account what the user has read. */
 export class Markers {
@@ -269,12 +271,16 @@ export class Markers {
     for (const request of this.#unsent(withUncounted)) {
       const [sent, key] = [this.#sent, JSON.stringify(request)];
       sent.add(key);
+      let pause = REPEAT;
       this.#client.connection.askOnce(request.service, request.keys)
-        .then(request.stored, ({ reason }) => ['no_such_message', 'no_such_channel', 'denied'].includes(reason) && request.refused?.())
+        .then(request.stored, ({ reason }) => {
+          if (['no_such_message', 'no_such_channel', 'denied'].includes(reason)) request.refused?.();
+          if (NO_ROOM.has(reason)) pause = LATE_REPEAT;
+        })
         .then(() => setTimeout(() => {
           sent.delete(key);
           this.send();
-        }, REPEAT));
+        }, pause));
     }
   }
 }

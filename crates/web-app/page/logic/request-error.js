@@ -6,6 +6,9 @@ export const PASSING = new Set(['rate_limited', 'ahead', 'not_ordered', 'unknown
 /** The reasons that leave a write in the outbox. The refusal of a session says nothing about the write, or about an earlier attempt of it. */
 export const UNDECIDED = new Set([...PASSING, 'invalid_session', 'second_factor_required']);
 
+/** The refusals of any write that adds something. They last until somebody makes room, or for an hour. */
+export const NO_ROOM = new Set(['disk_full', 'disk_quota', 'memory_quota', 'write_quota']);
+
 /** The reasons after which a write may still have been stored. */
 export const DOUBTFUL = ['offline', 'unknown', 'internal'];
 

@@ -26,6 +26,7 @@ import search from './search/en.js';
 import sso from './sso/en.js';
 import team from './team/en.js';
 import tokens from './tokens/en.js';
+import usage from './usage/en.js';
 import admin from './admin/en.js';
 import details from './details/en.js';
 import frame from './frame/en.js';
@@ -58,6 +59,7 @@ const errors = {
   ...logins.refusals,
   ...setup.refusals,
   ...waiting.refusals,
+  ...usage.refusals,
   wrong_password: 'Name and password do not match. Check both and try again.',
   user_exists: 'Somebody has that name. Choose another one, or log in if it is yours.',
   password_required: 'Choose a password.',
@@ -162,6 +164,7 @@ export default {
   frame,
   details,
   admin,
+  usage,
   errorText: ({ reason = 'other', description, message, retry_after_ms, taken_by = '', name_error = '' }) => {
     if (reason === 'rate_limited') {
       return `Too many attempts. Wait ${retry_after_ms ? count(Math.ceil(retry_after_ms / 1000), 'second', 'seconds') : 'a moment'} and try again.`;

@@ -26,6 +26,7 @@ import search from './search/pt-BR.js';
 import sso from './sso/pt-BR.js';
 import team from './team/pt-BR.js';
 import tokens from './tokens/pt-BR.js';
+import usage from './usage/pt-BR.js';
 import admin from './admin/pt-BR.js';
 import details from './details/pt-BR.js';
 import frame from './frame/pt-BR.js';
@@ -58,6 +59,7 @@ const errors = {
   ...logins.refusals,
   ...setup.refusals,
   ...waiting.refusals,
+  ...usage.refusals,
   wrong_password: 'Nome ou senha não conferem. Confira os dois e tente de novo.',
   user_exists: 'Esse nome já é de alguém. Escolha outro, ou entre se ele for seu.',
   password_required: 'Escolha uma senha.',
@@ -160,6 +162,7 @@ export default {
   frame,
   details,
   admin,
+  usage,
   /** @param {{reason?: string, description?: string, message?: string, retry_after_ms?: number, taken_by?: string, name_error?: string}} error */
   errorText: ({ reason = 'other', description, message, retry_after_ms, taken_by = '', name_error = '' }) => {
     if (reason === 'rate_limited') {

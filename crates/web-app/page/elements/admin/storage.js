@@ -9,6 +9,7 @@ import { retentionPart } from '../retention.js';
 import { drawSymbol } from '../symbol.js';
 import { View } from '../view.js';
 import { answerOf } from './answer.js';
+import { Heaviest } from './heaviest.js';
 
 /** @typedef {import('../../logic/client.js').Client} Client */
 
@@ -51,11 +52,16 @@ class StorageSection extends View {
 
   render() {
     const { client } = this;
-    const use = answerOf(client, 'storage', (answer) => drawUse(client, answer));
+    const heaviest = new Heaviest(client);
+    const use = answerOf(client, 'storage', (answer, renew) => [
+      // An older servidor reports only the files.
+      answer.usage && heaviest.draw(answer, renew),
+      section({ title: texts.files }, ...drawUse(client, answer)),
+    ]);
     return [
       client.retention.hasAnswer && retentionPart(client),
       emojiPart(client),
-      keep('files', section({ title: texts.files }, use)),
+      keep('use', use),
     ];
   }
 }

@@ -36,6 +36,7 @@ export default {
     reactivate: ['Account reactivated', ({ user, isSelf }) => (isSelf ? 'came back with an invitation' : `reactivated ${user}`)],
     delete_account: ['Account deleted', ({ user, user_number, isSelf }) => (!user_number ? 'deleted an account' : isSelf ? 'deleted their own account' : `deleted an account, now ${user}`)],
     delete_messages: ['All messages deleted', ({ user }) => `deleted all messages of ${user}`],
+    delete_creations: ['Creations deleted', ({ user }) => `deleted what ${user || 'deleted accounts'} had created`],
     remove_emoji: ['Emoji removed', ({ user }) => `removed a custom emoji${user && ` of ${user}`}`],
     delete_file: ['File removed', ({ user, channel }) => `removed a file${user && ` of ${user}`}${channel && ` in ${channel}`}`],
     delete_message: ['Message deleted', ({ user, channel }) => `deleted a message${user && ` of ${user}`}${channel && ` in ${channel}`}`],

@@ -44,6 +44,7 @@ export default {
     reactivate: ['Conta reativada', ({ user, isSelf }) => (isSelf ? 'voltou com um convite' : `reativou a conta de ${user}`)],
     delete_account: ['Conta apagada', ({ user, user_number, isSelf }) => (!user_number ? 'apagou uma conta' : isSelf ? 'apagou a própria conta' : `apagou uma conta, agora ${user}`)],
     delete_messages: ['Todas as mensagens apagadas', ({ user }) => `apagou todas as mensagens de ${user}`],
+    delete_creations: ['Criações apagadas', ({ user }) => `apagou as criações de ${user || 'contas apagadas'}`],
     remove_emoji: ['Emoji removido', ({ user }) => `removeu um emoji personalizado${user && ` de ${user}`}`],
     delete_file: ['Arquivo removido', ({ user, channel }) => `removeu um arquivo${user && ` de ${user}`}${channel && ` em ${channel}`}`],
     delete_message: ['Mensagem apagada', ({ user, channel }) => `apagou uma mensagem${user && ` de ${user}`}${channel && ` em ${channel}`}`],

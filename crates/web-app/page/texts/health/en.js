@@ -32,6 +32,7 @@ export default {
     keys_refused: ({ servidor }) => `The keys of ${servidor} are refused: give all services key files of the same set.`,
     diverged: ({ servidor, other }) => `${servidor} and ${other} have different histories: stop the one that differs from the majority, and keep its disk.`,
     disk_full: ({ servidor }) => `The disk of ${servidor} is full, so it stores nothing: make room or enlarge it.`,
+    disk_reserve: ({ servidor }) => `The disk of ${servidor} has only its reserve left. Once that holds for most servidores, nobody can add anything: clean up under Storage, or enlarge the disk.`,
     disk_fills_up: ({ servidor }) => `The disk of ${servidor} is nearly full: make room or enlarge it.`,
     rehearsal: () => 'This chat is the rehearsal of a restore, and sends no pushes, mail or scheduled messages: if it replaces the original, run `papo promote`.',
     mail: ({ reason }) => `Mails are not getting out (“${reason}”): check the mail server, and send a test mail under E-mail.`,

@@ -26,6 +26,7 @@ const problems = {
   keys_refused: ({ servidor }) => `As chaves de ${servidor} são recusadas: dê a todos os serviços chaves do mesmo conjunto.`,
   diverged: ({ servidor, other }) => `${servidor} e ${other} têm históricos diferentes: pare o que difere da maioria e guarde o disco dele.`,
   disk_full: ({ servidor }) => `O disco de ${servidor} está cheio e não grava mais nada: libere espaço ou aumente-o.`,
+  disk_reserve: ({ servidor }) => `O disco de ${servidor} só tem a reserva. Quando isso vale para a maioria dos servidores, ninguém acrescenta nada: faça uma limpeza em Armazenamento, ou aumente o disco.`,
   disk_fills_up: ({ servidor }) => `O disco de ${servidor} está quase cheio: libere espaço ou aumente-o.`,
   rehearsal: () => 'Este chat é um ensaio de restauração e não envia notificações push, e-mails nem mensagens agendadas: se ele substitui o original, rode `papo promote`.',
   mail: ({ reason }) => `Os e-mails não estão saindo (“${reason}”): verifique o servidor de e-mail e envie um teste em E-mail.`,

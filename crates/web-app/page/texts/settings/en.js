@@ -1,7 +1,7 @@
 /** @type {typeof import('./pt-BR.js').default} */
 export default {
   menu: { changeStatus: 'Change your status', pause: 'Pause notifications', resume: 'Resume notifications' },
-  tabs: { profile: 'Profile', notifications: 'Notifications', appearance: 'Appearance', security: 'Security' },
+  tabs: { profile: 'Profile', notifications: 'Notifications', appearance: 'Appearance', security: 'Security', usage: 'Usage' },
   thisDevice: 'This device',
   theme: 'Theme',
   themes: { system: 'System', light: 'Light', dark: 'Dark' },

@@ -1,6 +1,6 @@
 export default {
   menu: { changeStatus: 'Alterar seu status', pause: 'Pausar notificações', resume: 'Retomar notificações' },
-  tabs: { profile: 'Perfil', notifications: 'Notificações', appearance: 'Aparência', security: 'Segurança' },
+  tabs: { profile: 'Perfil', notifications: 'Notificações', appearance: 'Aparência', security: 'Segurança', usage: 'Uso' },
   thisDevice: 'Este aparelho',
   theme: 'Tema',
   themes: { system: 'Do sistema', light: 'Claro', dark: 'Escuro' },

@@ -97,6 +97,7 @@ export default {
     link: 'Personal link',
     linkText: (name) => `Send this link only to ${name}. Whoever opens it chooses a new password for the account, which ends its sessions and tokens. It works once, within 7 days.`,
     remove: 'Deactivate',
+    cleanUp: 'Clean up after a flood',
     deleteMessages: 'Delete all messages',
     delete: 'Delete the account',
     deleteTitle: (name) => `Delete the account of ${name}?`,

@@ -114,6 +114,7 @@ export default {
     /** @type {Named} */
     linkText: (name) => `Mande este link só para ${name}. Quem o abrir escolhe uma senha nova para a conta, o que encerra as sessões e os tokens dela. Ele vale uma vez, por 7 dias.`,
     remove: 'Desativar',
+    cleanUp: 'Limpar depois de um abuso',
     deleteMessages: 'Apagar todas as mensagens',
     delete: 'Apagar a conta',
     /** @type {Named} */
