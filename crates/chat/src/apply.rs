@@ -292,6 +292,7 @@ impl ChatState {
         result: ApplyResult,
     ) -> ApplyResult {
         let index = entry.index;
+        preferences::note_new_watchers(self);
         let mut changes = std::mem::take(&mut self.changes);
         erases.append(&mut self.erasures);
         let Some(operation) = entry.payload.operation() else {

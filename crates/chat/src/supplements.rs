@@ -13,6 +13,7 @@ use papo_protocol::{Provenance, Record};
 
 use crate::administration::audit::{actor_of, details_of, is_import};
 use crate::consequences::Act;
+use crate::views::rosters::{is_roster, members_at};
 use crate::views::{Call, List, Order, Rows, UnnamedCall};
 use crate::{ChatState, administration, invitations};
 
@@ -38,9 +39,20 @@ impl Supplements {
         let acts = listed(List::Acts).into_iter().filter_map(|row| Some((row.index, Act::read(rows, &row)?)));
         let calls = listed(List::UnnamedCalls).into_iter().filter_map(|row| {
             let entry = &entries[entries.binary_search_by_key(&row.index, |entry| entry.index).ok()?];
-            let notified = rows.all(List::Notified(message_of(entry)?.0));
-            let users = notified.iter().map(|user| (user.index, Call::of(user.value)));
-            let users = users.filter(|(_, call)| call.mentioned_at == Some(row.index)).collect();
+            let mut users = BTreeMap::new();
+            // The rosters come last, so that a call of somebody's own wins.
+            for called in rows.all(List::Notified(message_of(entry)?.0)) {
+                let call = Call::of(called.value);
+                if !is_roster(called.index) {
+                    users.insert(called.index, call);
+                } else if call.mentioned_at == Some(row.index) {
+                    let members = members_at(rows, called.index, row.index).into_iter();
+                    for user in members.filter(|user| *user != entry.author.id(entry.index)) {
+                        users.entry(user).or_insert(call);
+                    }
+                }
+            }
+            let users = users.into_iter().filter(|(_, call)| call.mentioned_at == Some(row.index)).collect();
             Some((row.index, Calls { kind: UnnamedCall::of(row.value), users }))
         });
         Self { acts: acts.collect(), calls: calls.collect() }

@@ -201,11 +201,22 @@ impl MemoryChat {
 
     /// Asks a query that has a reply of its own, and returns the keys of that.
     pub fn ask(&mut self, user: &str, service: &str, keys: Value) -> Result<Value, Refusal> {
+        self.ask_of(None, user, service, keys)
+    }
+
+    /// The same with other tables in place of its own, such as ones that count what is read.
+    pub fn ask_of(
+        &mut self,
+        tables: Option<&dyn Tables>,
+        user: &str,
+        service: &str,
+        keys: Value,
+    ) -> Result<Value, Refusal> {
         let mut query = Query::read(service, keys).expect("its keys").expect("a query");
         for (_, named) in query.handler_mut().names_mut() {
             *named = name(named.display()).into();
         }
-        let user = self.user(user);
+        let (user, tables) = (self.user(user), tables.unwrap_or(&self.tables));
         let reply: QueryReply = match query.rule().plan(Asker {
             chat: &self.state,
             live: &mut self.live,
@@ -214,8 +225,8 @@ impl MemoryChat {
             user,
         })? {
             Plan::Reply(reply) | Plan::AfterMarkers(reply) => reply,
-            Plan::Read(read) => read.run(&self.tables).run(&self.state, &|_| {})?,
-            Plan::Search(read) => read.run(&self.tables, &NoIndex).run(&self.state, &|_| {})?,
+            Plan::Read(read) => read.run(tables).run(&self.state, &|_| {})?,
+            Plan::Search(read) => read.run(tables, &NoIndex).run(&self.state, &|_| {})?,
             Plan::Chunk(at) => {
                 let entry = self.tables.entry(at.entry).expect("it is applied");
                 let data = entry.bytes().expect("it is not erased")[at.skip..].to_vec();

@@ -124,6 +124,7 @@ pub(crate) fn admit(chat: &mut ChatState, user: Index, channel: Index, index: In
 /// leaves.
 pub(super) fn leave(chat: &mut ChatState, user: Index, channel: Index, index: Index) {
     chat.channels.memberships.remove(user, channel);
+    chat.note(Change::Watching { user, channel, is_watching: false });
     chat.channels.members_changed_at.insert(channel, index);
     let has_inheritance = chat.cluster.rules().has_inheritance();
     chat.channels.private_topics.notify_devices(user, index);

@@ -56,7 +56,8 @@ impl Absentee {
         let has_call =
             |list| !entries.is_empty() && tables.first(list, entries.clone(), Order::Ascending).is_some();
         // Most people have no call at all, and counting would go through all their conversations.
-        let is_called = has_call(List::Calls(self.user));
+        let is_called = has_call(List::Calls(self.user))
+            || tables.all(List::RostersOfUser(self.user)).iter().any(|row| has_call(List::Calls(row.index)));
         if !is_called && !has_call(List::CallsToAll(None)) {
             return Vec::new();
         }

@@ -1,16 +1,14 @@
 //! Finds all messages of one author, to hand them out or to delete them.
-//!
-//! It reads the log. Both are rare, and a list for each author would cost every message another row.
 
 use papo_protocol::Operation;
 use papo_protocol::log::{Entry, Index, NameRef};
 use papo_protocol::operation::{ConversationRef, DeleteMessage, MessagesDeleted};
 
 use crate::ChatState;
-use crate::views::{List, Tables, present, was_accepted};
+use crate::views::{List, Order, Tables, present, was_accepted};
 
 /// How many entries one read looks at. Other reads wait meanwhile.
-const LOOKS: Index = 4096;
+const LOOKS: usize = 1024;
 /// So many of the longest messages fit into a reply.
 const BATCH: usize = 32;
 
@@ -37,18 +35,23 @@ pub(crate) fn find(
     after: Index,
     upto: Index,
 ) -> (Vec<Entry>, Option<Index>) {
-    // An id is the first entry with that name.
-    let first = after.saturating_add(1).max(author.user);
-    let last = first.saturating_add(LOOKS).min(upto).min(tables.applied());
+    let last = upto.min(tables.applied());
     let is_wanted = |entry: &Entry| {
         author.wrote(entry)
             && was_accepted(tables, entry)
             && tables.get(List::Revisions, entry.index) != Some(0)
     };
-    let mut found: Vec<_> =
-        (first..=last).filter_map(|index| tables.entry(index)).filter(is_wanted).take(BATCH).collect();
+    let (mut found, mut looked_at, mut reached) = (Vec::new(), 0, last.max(after));
+    tables.scan(List::Authored(author.user), after.saturating_add(1)..=last, Order::Ascending, &mut |row| {
+        found.extend(tables.entry(row.index).filter(is_wanted));
+        looked_at += 1;
+        let is_full = found.len() == BATCH || looked_at == LOOKS;
+        if is_full {
+            reached = row.index;
+        }
+        !is_full
+    });
     found.iter_mut().for_each(|entry| present(tables, entry));
-    let reached = found.get(BATCH - 1).map_or(last.max(after), |entry| entry.index);
     (found, (reached < upto).then_some(reached))
 }
 

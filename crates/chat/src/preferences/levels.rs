@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use super::Preferences;
 use crate::ChatState;
+use crate::views::Change;
 
 /// The choices of one user.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -58,6 +59,30 @@ pub(crate) fn watchers(chat: &ChatState, channel: Index) -> Vec<Index> {
         .collect()
 }
 
+/// Tells the views whether a user is now among the [`watchers`] of a channel.
+pub(super) fn note_watching(chat: &mut ChatState, user: Index, channel: Index) {
+    let is_watching = is_watcher(chat, user, channel);
+    chat.note(Change::Watching { user, channel, is_watching });
+}
+
+/// Tells the views of the watchers among those who join a channel by the entry that is being applied.
+pub(crate) fn note_new_watchers(chat: &mut ChatState) {
+    let watching = |change: &Change| match *change {
+        Change::Joined { user, channel } if is_watcher(chat, user, channel) => {
+            Some(Change::Watching { user, channel, is_watching: true })
+        }
+        _ => None,
+    };
+    let changes: Vec<_> = chat.changes.iter().filter_map(watching).collect();
+    chat.changes.extend(changes);
+}
+
+fn is_watcher(chat: &ChatState, user: Index, channel: Index) -> bool {
+    chat.channels.is_member(user, channel)
+        && !chat.channels.is_group(channel)
+        && notify_level(chat, user, ConversationId::Channel(channel)) == NotifyLevel::All
+}
+
 /// Whether it is a conversation of two people, or a group.
 pub(super) fn is_private_conversation(chat: &ChatState, conversation: ConversationId) -> bool {
     !matches!(conversation, ConversationId::Channel(channel) if !chat.channels.is_group(channel))
@@ -68,7 +93,7 @@ pub(crate) fn follows_all_threads(chat: &ChatState, user: Index, conversation: C
     is_private_conversation(chat, conversation) || notify_level(chat, user, conversation) == NotifyLevel::All
 }
 
-/// The users whom a message calls although it neither mentions them nor is in a thread in which they took part.
+/// The users whom a message in a private conversation calls. The views know the watchers of a channel themselves.
 pub(crate) fn audience(chat: &ChatState, conversation: ConversationId, is_reply: bool) -> Vec<Index> {
     match conversation {
         // An upgrade must not make old replies unread.
@@ -77,7 +102,6 @@ pub(crate) fn audience(chat: &ChatState, conversation: ConversationId, is_reply:
         ConversationId::Channel(channel) if chat.channels.is_group(channel) => {
             chat.channels.members(channel).collect()
         }
-        ConversationId::Channel(channel) if is_reply => watchers(chat, channel),
         ConversationId::Channel(_) => Vec::new(),
     }
 }

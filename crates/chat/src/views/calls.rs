@@ -10,7 +10,7 @@ use papo_protocol::operation::EVERYBODY;
 use papo_protocol::{ConversationId, KeywordMatches};
 
 use super::update::Conversation;
-use super::{List, Row, RowKind, Rows};
+use super::{ALL, List, Row, RowKind, Rows, UnreadReply};
 use crate::views::Progress;
 
 /// Why a message calls one user, or [`EVERYBODY`]. It is the value of a row in [`List::Notified`].
@@ -37,6 +37,11 @@ impl Call {
 
     pub(crate) fn find(rows: &dyn Rows, message: Index, user: Index) -> Self {
         rows.get(List::Notified(message), user).map(Self::of).unwrap_or_default()
+    }
+
+    /// A mention by the entry `at`, of somebody whom nothing else calls.
+    pub(crate) fn mention(at: Index) -> Self {
+        Self { mentioned_at: Some(at), ..Self::default() }
     }
 
     fn value(self) -> u64 {
@@ -105,7 +110,7 @@ pub(super) struct Message {
 impl Conversation<'_> {
     /// Calls a user without mentioning them.
     pub(super) fn address(&mut self, message: Message, user: Index) {
-        let old = self.remove_call(message.index, user);
+        let old = self.remove_call(message.index, message.thread, user);
         self.add_call(message, user, Call { is_addressed: true, ..old });
     }
 
@@ -124,11 +129,16 @@ impl Conversation<'_> {
             };
             self.note_unnamed_call(at, UnnamedCall::Handle);
             // The handle's own row tells an edit that its members have been called.
-            let own = Call { mentioned_at: Some(at), ..Call::default() };
-            self.rows.put(List::Notified(message.index), Row::new(name, own.value()));
+            self.rows.put(List::Notified(message.index), Row::new(name, Call::mention(at).value()));
+            let mut singly: BTreeSet<_> = mention.users.iter().copied().collect();
+            if self.call_roster(message, mention, at) {
+                // A call of somebody's own, such as that of a keyword, hides the roster's.
+                let own = self.rows.all(List::Notified(message.index));
+                singly = own.iter().map(|row| row.index).filter(|user| singly.contains(user)).collect();
+            }
             // The members do not follow the thread by this, because everybody can see its followers.
-            for &user in mention.users.iter().filter(|user| **user != message.author) {
-                if Call::find(self.rows, message.index, user).named_at().is_none() {
+            for user in singly.into_iter().filter(|user| *user != message.author) {
+                if self.call_of(message.index, user).named_at().is_none() {
                     self.mark_as_mentioned(message, user, at);
                 }
             }
@@ -138,14 +148,15 @@ impl Conversation<'_> {
     /// Calls the users whose keywords the entry `at` brings. As with a handle, they do not follow the thread by this.
     pub(super) fn add_keyword_calls(&mut self, message: Message, keywords: &KeywordMatches, at: Index) {
         for &user in keywords.now.difference(&keywords.before) {
-            if Call::find(self.rows, message.index, user).mentioned_at.is_none() {
+            if self.call_of(message.index, user).mentioned_at.is_none() {
                 self.call_by_keyword(message, user, at);
             }
         }
     }
 
     fn call_by_keyword(&mut self, message: Message, user: Index, at: Index) {
-        let is_addressed = self.remove_call(message.index, user).is_addressed || message.thread.is_some();
+        let is_addressed =
+            self.remove_call(message.index, message.thread, user).is_addressed || message.thread.is_some();
         self.add_call(message, user, Call { mentioned_at: Some(at), is_addressed, is_keyword: true });
         self.note_unnamed_call(at, UnnamedCall::Keyword);
     }
@@ -186,15 +197,17 @@ impl Conversation<'_> {
     }
 
     fn mark_as_mentioned(&mut self, message: Message, user: Index, at: Index) {
-        let is_addressed = self.remove_call(message.index, user).is_addressed || message.thread.is_some();
+        let is_addressed =
+            self.remove_call(message.index, message.thread, user).is_addressed || message.thread.is_some();
         self.add_call(message, user, Call { mentioned_at: Some(at), is_addressed, is_keyword: false });
     }
 
     /// Lets the entry `at` mention a user, unless the message has mentioned them since they joined. So it calls them once.
     pub(super) fn mention_newcomer(&mut self, message: Message, user: Index, at: Index) {
         let joined = Progress::joined(self.rows, user, self.timeline.seen_by(user));
-        let mentioned_at = Call::find(self.rows, message.index, user).named_at();
+        let mentioned_at = self.call_of(message.index, user).named_at();
         if mentioned_at.is_none_or(|earlier| earlier < joined) {
+            self.rows.put(List::Newcomers(message.index), Row::new(user, 0));
             self.mention(message, user, at);
         }
     }
@@ -203,15 +216,22 @@ impl Conversation<'_> {
     pub(super) fn mention_quietly(&mut self, message: Message, users: &[Index]) {
         for &user in users {
             let call = Call::find(self.rows, message.index, user);
-            if !call.is_addressed || call.mentioned_at.is_some() {
-                continue;
+            let is_shared =
+                || message.thread.is_some_and(|root| self.follower(user, root).shares(message.index));
+            if call.mentioned_at.is_none() && (call.is_addressed || is_shared()) {
+                self.without_calling_anew(message, user, |it| {
+                    it.mark_as_mentioned(message, user, message.index);
+                });
             }
-            let replies = List::Replies(user, self.timeline.seen_by(user));
-            let was_read = self.rows.get(replies, message.index).is_none();
-            self.mark_as_mentioned(message, user, message.index);
-            if was_read {
-                self.rows.delete(replies, message.index);
-            }
+        }
+    }
+
+    /// Changes how a message calls a user. A reply that they have read stays read.
+    fn without_calling_anew(&mut self, message: Message, user: Index, change: impl FnOnce(&mut Self)) {
+        let read_in = message.thread.filter(|root| !self.follower(user, *root).is_open(message.index));
+        change(self);
+        if let Some(root) = read_in {
+            self.tick_reply(user, root, message.index);
         }
     }
 
@@ -225,7 +245,10 @@ impl Conversation<'_> {
         at: Index,
     ) {
         let mut added = users.to_vec();
-        let members: BTreeSet<_> = handles.iter().flat_map(|mention| &mention.users).collect();
+        let rosters =
+            self.keep_rosters(message, handles, users.iter().chain(&keywords.now).copied().collect());
+        let members: BTreeSet<_> =
+            handles.iter().flat_map(|mention| &mention.users).chain(&rosters).collect();
         for Row { index: user, value, .. } in self.rows.all(List::Notified(message.index)) {
             let call = Call::of(value);
             let has_keyword = keywords.now.contains(&user);
@@ -257,24 +280,28 @@ impl Conversation<'_> {
 
     /// An unread reply stays unread, but no longer counts as a mention.
     fn unmention(&mut self, message: Message, user: Index) {
-        let replies = List::Replies(user, self.timeline.seen_by(user));
-        let was_read = self.rows.get(replies, message.index).is_none();
-        if self.remove_call(message.index, user).is_addressed {
-            self.address(message, user);
-        }
-        if was_read {
-            self.rows.delete(replies, message.index);
-        }
+        self.without_calling_anew(message, user, |it| {
+            if it.remove_call(message.index, message.thread, user).is_addressed {
+                it.address(message, user);
+            }
+        });
     }
 
     /// Removes all calls of a message that is gone.
-    pub(super) fn remove_calls(&mut self, message: Index) {
-        for Row { index: user, .. } in self.rows.all(List::Notified(message)) {
-            self.remove_call(message, user);
+    pub(super) fn remove_calls(&mut self, message: Index, thread: Option<Index>) {
+        let called = self.rows.all(List::Notified(message));
+        for &Row { index: user, .. } in &called {
+            self.remove_call(message, thread, user);
+            if let Some(root) = thread {
+                self.unlist_if_read(user, root);
+            }
+        }
+        if !called.is_empty() {
+            self.rows.remove(List::Newcomers(message), ALL);
         }
     }
 
-    fn add_call(&mut self, Message { index, thread, author }: Message, user: Index, call: Call) {
+    pub(super) fn add_call(&mut self, Message { index, thread, author }: Message, user: Index, call: Call) {
         let (conversation, at) = (self.timeline.seen_by(user), call.at(index));
         let (is_mention, is_late) = (call.mentioned_at.is_some(), at != index);
         self.rows.put(List::Notified(index), Row::new(user, call.value()));
@@ -282,8 +309,7 @@ impl Conversation<'_> {
             self.rows.put(list, Row::new(at, CallRow { conversation, is_mention, is_late }.value()));
         }
         if let Some(root) = thread {
-            self.rows
-                .put(List::Replies(user, conversation), Row::new(index, 2 * root + u64::from(is_mention)));
+            self.add_unread_reply(user, root, UnreadReply { index, is_mention, at });
         } else if is_mention {
             self.rows.put(List::Mentions(user, conversation), Row::new(index, author));
         }
@@ -296,12 +322,17 @@ impl Conversation<'_> {
     }
 
     /// Returns the call that it has removed.
-    fn remove_call(&mut self, message: Index, user: Index) -> Call {
+    fn remove_call(&mut self, message: Index, thread: Option<Index>, user: Index) -> Call {
         let (call, conversation) = (Call::find(self.rows, message, user), self.timeline.seen_by(user));
         if call != Call::default() {
             self.rows.delete(List::Notified(message), user);
-            self.rows.delete(List::Mentions(user, conversation), message);
-            self.rows.delete(List::Replies(user, conversation), message);
+            if let Some(root) = thread {
+                self.remove_unread_reply(user, root, message);
+            } else {
+                // The purge of a channel does not say which of its messages are replies.
+                self.rows.delete(List::ReplyMentions(user, conversation), message);
+                self.rows.delete(List::Mentions(user, conversation), message);
+            }
             for list in activity_lists(user, conversation).chain([List::LateMentions(user, conversation)]) {
                 self.rows.delete(list, call.at(message));
             }

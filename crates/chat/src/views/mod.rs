@@ -5,14 +5,19 @@
 //! [queries](super::query) what is read. No row holds a name or a text, so erasing concerns only the log.
 
 pub(crate) mod calls;
+pub(crate) mod following;
 pub(crate) mod imports;
 mod present;
 pub(crate) mod reactions;
 mod reading;
 mod repeats;
+mod replies;
 pub(crate) mod rewrites;
+pub(crate) mod rosters;
+pub(crate) mod summary;
 mod threads;
 pub(crate) mod update;
+pub(crate) mod watching;
 
 use std::ops::RangeInclusive;
 
@@ -20,15 +25,16 @@ use papo_protocol::log::{Blob, Entry, Index};
 use papo_protocol::{ConversationId, Timeline};
 
 pub(super) use self::calls::{Call, CallRow, UnnamedCall};
+pub(super) use self::following::{Follower, follows};
 pub use self::present::present;
 pub(super) use self::present::timeline_of;
 pub use self::present::{present_with_mentions, was_accepted};
 pub use self::reading::Mark;
 pub(crate) use self::reading::Place;
-pub(super) use self::reading::{Progress, is_ticked, reply_called_at};
+pub(super) use self::reading::{Progress, is_ticked};
 pub(super) use self::repeats::changed_by;
+pub(super) use self::replies::UnreadReply;
 pub use self::rewrites::last_rewrite;
-pub(super) use self::threads::follows;
 pub use self::update::{Change, index};
 
 /// Every index that a row can have.
@@ -52,12 +58,21 @@ pub enum List {
     Revisions,
     /// The users who took part in a thread, each with the entry by which they first did.
     Followers(Index),
-    /// The users whom a message calls, each with the reason.
+    /// The users and rosters that a message calls, each with the reason.
     Notified(Index),
     /// The messages outside threads that mention a user or everybody, each with its author.
     Mentions(Index, ConversationId),
-    /// The unread replies in the threads that a user follows. The value is twice the root, plus one for a mention.
-    Replies(Index, ConversationId),
+    /// The replies of a thread for which a user has a row of their own: unread ones, and shared ones that they have read one by one.
+    Replies(Index, Index),
+    /// The unread ones among those that mention the user by a later entry, each with that entry.
+    LateReplies(Index, Index),
+    /// The unread replies that mention a user, each with its root.
+    ReplyMentions(Index, ConversationId),
+    /// The threads in which a user has unread replies: an index that none of those exceeds, with the root. Crowded threads, and those
+    /// after a watcher's cursor, may be missing.
+    UnreadThreads(Index, ConversationId),
+    /// The users who have a thread in that list, each with its index there.
+    UnreadBy(Index),
     /// How far a user has read: the conversation at index 0, and each thread at its root.
     Markers(Index, ConversationId),
     /// The channels of a user, each with the entry by which they last joined it.
@@ -94,12 +109,61 @@ pub enum List {
     AllRead,
     /// The entries besides messages that a marker must reach: those of holds, and those that added a mention later.
     Anchors(Timeline),
-    /// The roots of the threads that a user follows, each with its latest reply.
+    /// The latest reply of each thread that a user follows, with its root. It does not move in a crowded thread.
     Threads(Index),
-    /// The users who have chosen to follow a thread (1), or not to (0).
-    Choosers(Index),
-    /// The roots of the threads in which a user has made that choice.
+    /// The users who have a thread in that list, each with its index there.
+    ListedBy(Index),
+    /// The users who have taken part in a thread or have chosen whether to follow it, each with their stance.
+    Stances(Index),
+    /// The earlier stances of a user in a thread, by the entries from which they held.
+    FormerStances(Index, Index),
+    /// The roots of the threads in which a user has made such a choice.
     Choices(Index, ConversationId),
+    /// The roots of the crowded threads that a user follows or has followed, each with its channel.
+    CrowdedThreads(Index),
+    /// The replies that went to their channel too and can be unread, each with its root.
+    Broadcasts(Index),
+    /// The users who watch a channel, each with the entry since which they do.
+    Watchers(Index),
+    /// The entries by which a user began to watch a channel, each with the one by which they ceased, or the highest index.
+    WatchedSpans(Index, Index),
+    /// The channels that a user ever watched, each with a cursor. [`List::UnreadThreads`] has the unread threads up to there.
+    Watched(Index),
+    /// The channels, each with the last entry by which somebody ceased to watch it.
+    WatchEnds,
+    /// The replies that have called the watchers of a channel, each with its root.
+    WatchedReplies(Index),
+    /// The latest reply of each thread of a watched channel, with its root; also the latest before a watcher ceased. Replies that can be
+    /// unread (true) are apart from the others.
+    LatestReplies(Index, bool),
+    /// The rows of one thread in those two lists, each with 1 if it can be unread.
+    LatestOfThread(Index),
+    /// A few numbers about a thread, such as how many replies it has.
+    Summary(Index),
+    /// The last reply of each of the last few people who have replied in a thread, with its author.
+    Repliers(Index),
+    /// The first and the last of replies in a row that are of one author, or cannot be unread. Counting skips such a run.
+    Runs(Index),
+    /// Like [`List::Rewinds`], for the replies of a thread.
+    ThreadRewinds(Index),
+    /// The rosters, each with the last entry at which somebody had left it, or 0.
+    Rosters,
+    /// The handles that have a roster in a channel, each with that.
+    RostersOfChannel(Index),
+    /// The rosters that a user was ever on, each with its channel.
+    RostersOfUser(Index),
+    /// The users who were ever on a roster, each with the entry since which they are, or 0.
+    Roster(Index),
+    /// The first and the last entry of each time that a user was on a roster.
+    RosterSpans(Index, Index),
+    /// The messages of a user. A few of them may be gone.
+    Authored(Index),
+    /// The users whom a `mention` has called to a message.
+    Newcomers(Index),
+    /// The emoji of a message's reactions: the entry that first had one, how many people have it now, and the emoji.
+    ReactionCounts(Index),
+    /// The users who have the emoji that this entry first had, each with the entry of their reaction.
+    Reactors(Index),
     /// The messages and edits that have called somebody without naming them, each with the strongest way in which it did.
     UnnamedCalls,
     /// The audit trail: what each entry did, and to whom.
@@ -142,7 +206,7 @@ impl List {
             Self::Timeline(timeline) => of_timeline(0, timeline),
             Self::Pins(timeline) => of_timeline(3, timeline),
             Self::Mentions(user, conversation) => of_reader(6, user, conversation),
-            Self::Replies(user, conversation) => of_reader(8, user, conversation),
+            Self::ReplyMentions(user, conversation) => of_reader(8, user, conversation),
             Self::Markers(user, conversation) => of_reader(10, user, conversation),
             Self::Thread(root) => (12, root, 0),
             Self::Reactions(message) => (13, message, 0),
@@ -169,7 +233,7 @@ impl List {
             Self::CallsToAll(channel) => (50, channel.unwrap_or(0), 0),
             Self::AllRead => (51, 0, 0),
             Self::Threads(user) => (52, user, 0),
-            Self::Choosers(root) => (53, root, 0),
+            Self::Stances(root) => (53, root, 0),
             Self::Acts => (54, 0, 0),
             Self::ActChannels => (55, 0, 0),
             Self::UnnamedCalls => (57, 0, 0),
@@ -181,6 +245,35 @@ impl List {
             Self::NewestInBlock => (67, 0, 0),
             Self::Repeats => (80, 0, 0),
             Self::News(bot) => (81, bot, 0),
+            Self::UnreadThreads(user, conversation) => of_reader(100, user, conversation),
+            Self::Replies(user, root) => (102, user, root),
+            Self::LateReplies(user, root) => (103, user, root),
+            Self::FormerStances(user, root) => (104, user, root),
+            Self::CrowdedThreads(user) => (105, user, 0),
+            Self::Broadcasts(channel) => (106, channel, 0),
+            Self::Watchers(channel) => (107, channel, 0),
+            Self::WatchedSpans(user, channel) => (108, user, channel),
+            Self::Watched(user) => (109, user, 0),
+            Self::WatchEnds => (110, 0, 0),
+            Self::WatchedReplies(channel) => (111, channel, 0),
+            Self::LatestReplies(channel, is_tracked) => (112, channel, is_tracked.into()),
+            // These lie next to each other, so that a reply changes few pages.
+            Self::Summary(root) => (113, root, 0),
+            Self::Repliers(root) => (113, root, 1),
+            Self::Runs(root) => (113, root, 2),
+            Self::ThreadRewinds(root) => (113, root, 3),
+            Self::LatestOfThread(root) => (113, root, 4),
+            Self::UnreadBy(root) => (113, root, 5),
+            Self::ListedBy(root) => (113, root, 6),
+            Self::Authored(user) => (114, user, 0),
+            Self::Newcomers(message) => (115, message, 0),
+            Self::ReactionCounts(message) => (13, message, 1),
+            Self::Reactors(first) => (116, first, 0),
+            Self::Rosters => (117, 0, 0),
+            Self::RostersOfChannel(channel) => (118, channel, 0),
+            Self::RostersOfUser(user) => (119, user, 0),
+            Self::Roster(roster) => (120, roster, 0),
+            Self::RosterSpans(user, roster) => (121, user, roster),
         }
     }
 }

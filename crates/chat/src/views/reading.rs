@@ -11,8 +11,7 @@ use papo_protocol::query::Unread;
 
 use super::calls::Message;
 use super::update::Conversation;
-use super::{ALL, List, Order, Row, RowKind, Rows, RowsMut};
-use crate::views::Call;
+use super::{ALL, Follower, List, Order, Row, RowKind, Rows, RowsMut, replies, watching};
 
 /// What a user has done with a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -99,20 +98,16 @@ pub(crate) fn is_ticked(
 ) -> bool {
     match thread {
         None => rows.get(List::Ticked(user, of), message) >= Some(at),
-        Some(_) => rows.get(List::Replies(user, of), message).is_none(),
+        Some(root) => !Follower { rows, user, conversation: of, root }.is_open(message),
     }
-}
-
-/// The entry by which the reply in a row of [`List::Replies`] calls.
-pub(crate) fn reply_called_at(rows: &dyn Rows, user: Index, reply: &Row) -> Index {
-    if reply.value % 2 == 1 { Call::find(rows, reply.index, user).at(reply.index) } else { reply.index }
 }
 
 /// Marks everything up to the entry `at` as read.
 pub(super) fn read_all(rows: &mut dyn RowsMut, user: Index, at: Index) {
     rows.put(List::AllRead, Row::new(user, at));
     for of in conversations(rows, user) {
-        for list in [List::Replies(user, of), List::Ticked(user, of), List::Holds(user, of, None)] {
+        replies::read_all_replies(rows, user, of);
+        for list in [List::Ticked(user, of), List::Holds(user, of, None)] {
             rows.remove(list, ALL);
         }
     }
@@ -123,13 +118,19 @@ pub(super) fn forget(rows: &mut dyn RowsMut, user: Index, at: Index) {
     read_all(rows, user, at);
     for of in conversations(rows, user) {
         for Row { index: root, .. } in rows.all(List::Choices(user, of)) {
-            rows.delete(List::Choosers(root), user);
+            rows.delete(List::Stances(root), user);
         }
         rows.remove(List::Choices(user, of), ALL);
     }
     rows.remove(List::Calls(user), ALL);
     rows.remove(List::News(user), ALL);
+    for Row { value: root, .. } in rows.all(List::Threads(user)) {
+        rows.delete(List::ListedBy(root), user);
+    }
     rows.remove(List::Threads(user), ALL);
+    rows.remove(List::CrowdedThreads(user), ALL);
+    rows.remove(List::RostersOfUser(user), ALL);
+    watching::forget(rows, user);
 }
 
 /// All that the user was ever in.
@@ -149,11 +150,14 @@ impl Conversation<'_> {
         let progress = Progress::load(self.rows, user, (of, thread), upto);
         self.rows.put(List::Markers(user, of), Row::new(thread.unwrap_or(0), progress.marker));
         self.rows.remove(List::Holds(user, of, thread), 0..=progress.marker);
-        let list = if thread.is_some() { List::Replies(user, of) } else { List::Ticked(user, of) };
-        for row in self.rows.all(list).iter().filter(|row| thread.is_none_or(|root| row.value / 2 == root)) {
-            let at = if thread.is_some() { reply_called_at(self.rows, user, row) } else { row.value };
-            if progress.covers(row.index, at) {
-                self.rows.delete(list, row.index);
+        if let Some(root) = thread {
+            self.read_replies(user, root, &progress);
+            return self.advance_cursor(user);
+        }
+        let ticked = List::Ticked(user, of);
+        for row in self.rows.take(ticked, 0..=progress.upto(), Order::Ascending, usize::MAX) {
+            if progress.covers(row.index, row.value) {
+                self.rows.delete(ticked, row.index);
             }
         }
     }
@@ -171,7 +175,10 @@ impl Conversation<'_> {
                 self.hold(at, user, message, thread);
             }
             Mark::Read | Mark::ReadWithEarlier => {
-                self.rows.delete(List::Replies(user, of), message);
+                if let Some(root) = thread {
+                    self.tick_reply(user, root, message);
+                    self.advance_cursor(user);
+                }
                 if place.is_none() {
                     self.rows.put(List::Ticked(user, of), Row::new(message, at));
                 }
@@ -205,7 +212,7 @@ impl Conversation<'_> {
             {
                 self.address(Message { index, thread, author }, user);
             } else {
-                self.rows.delete(List::Replies(user, of), index);
+                self.remove_unread_reply(user, root, index);
             }
         }
     }

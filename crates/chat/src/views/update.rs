@@ -1,16 +1,16 @@
 //! How an accepted operation changes the lists.
 
-use papo_markup::Emoji;
+use papo_protocol::clock::WallTime;
 use papo_protocol::log::{ErasableData, Index};
 use papo_protocol::operation::Color;
 use papo_protocol::{ConversationId, ExpiredEntry, FileId, KeywordMatches, Timeline};
 
 use super::calls::Message;
 use super::imports::note_imports;
-use super::reactions::note_reactions;
+use super::reactions::{note_reactions, react, remove_reactions};
 use super::repeats::{note_equal_text, note_repeat};
 use super::rewrites::note_rewrites;
-use super::{ALL, List, Order, Row, RowKind, RowsMut, TAKEN_BACK, reading};
+use super::{ALL, List, Order, Row, RowKind, RowsMut, reading, replies, summary, watching};
 use crate::HandleMention;
 use crate::consequences::Act;
 use crate::views::Mark;
@@ -25,14 +25,16 @@ const CALL_ROW: Index = 3;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are those of the operations")]
 pub enum Change {
-    /// The entry is a message. It calls its `audience` without a mention.
+    /// The entry is a message. It calls its `audience` without a mention, and a reply may call the watchers of its channel.
     Posted {
         author: Index,
+        time: WallTime,
         thread: Option<Index>,
         mentions: Vec<Index>,
         handles: Vec<HandleMention>,
         keywords: KeywordMatches,
         audience: Vec<Index>,
+        calls_watchers: bool,
         also_to_channel: bool,
         is_tracked: bool,
     },
@@ -100,6 +102,8 @@ pub enum Change {
     View { user: Index, bot: Index, view: Option<Index>, trigger: Option<Index>, problem: Option<String> },
     /// A user became a member of a channel.
     Joined { user: Index, channel: Index },
+    /// A user now follows all threads of a channel, or does not. That may be no news.
+    Watching { user: Index, channel: Index, is_watching: bool },
     /// A user joined a channel without an invitation.
     Arrived { user: Index, channel: Index },
     /// A user left a channel, or was removed `by` somebody. This and the next two change no list, but are [signalled](crate::Live::announce).
@@ -192,19 +196,22 @@ pub fn index(rows: &mut dyn RowsMut, update: &ViewUpdate) {
             }
             (&Change::Joined { user, channel }, _) => {
                 rows.put(List::Joined(user), Row::new(channel, at));
-                rows.remove(List::Replies(user, ConversationId::Channel(channel)), ALL);
+                replies::read_all_replies(rows, user, ConversationId::Channel(channel));
+            }
+            (&Change::Watching { user, channel, is_watching }, _) => {
+                watching::watch(rows, at, user, channel, is_watching);
             }
             (&Change::Arrived { user, channel }, _) => rows.put(List::Arrivals(channel), Row::new(at, user)),
             (&Change::Read { user, conversation, thread, upto }, _) => {
-                Conversation { rows, timeline: Timeline::between(user, conversation) }
+                Conversation { rows, at, timeline: Timeline::between(user, conversation) }
                     .advance(user, thread, upto);
             }
             (&Change::Marked { user, conversation, message, thread, mark }, _) => {
-                Conversation { rows, timeline: Timeline::between(user, conversation) }
+                Conversation { rows, at, timeline: Timeline::between(user, conversation) }
                     .mark(at, user, message, thread, mark);
             }
             (&Change::Recalled { timeline, message, thread, called_at, ref users }, _) => {
-                Conversation { rows, timeline }.recall(message, thread, users, called_at);
+                Conversation { rows, at, timeline }.recall(message, thread, users, called_at);
             }
             (&Change::CallSummary { message }, _) => rows.put(List::Details(message), Row::new(CALL_ROW, at)),
             (Change::Repeated, _) => note_repeat(rows, at),
@@ -217,18 +224,14 @@ pub fn index(rows: &mut dyn RowsMut, update: &ViewUpdate) {
             (&Change::Forgotten { user }, _) => reading::forget(rows, user, at),
             (Change::Purged { channel, entries }, _) => {
                 rows.remove(List::Arrivals(*channel), ALL);
-                for &entry in entries {
-                    rows.remove(List::Timeline(Timeline::Channel(*channel)), entry..=entry);
-                    rows.remove(List::Reactions(entry), ALL);
-                    rows.remove(List::Details(entry), ALL);
-                    Conversation { rows, timeline: Timeline::Channel(*channel) }.remove_calls(entry);
-                }
+                let mut conversation = Conversation { rows, at, timeline: Timeline::Channel(*channel) };
+                entries.iter().for_each(|entry| conversation.purge(*entry));
             }
             (&Change::Expired { timeline, ref entries }, _) => {
-                let mut conversation = Conversation { rows, timeline };
+                let mut conversation = Conversation { rows, at, timeline };
                 entries.iter().for_each(|(entry, thread)| conversation.expire(*entry, *thread));
             }
-            (_, Some(&timeline)) => Conversation { rows, timeline }.change(at, change),
+            (_, Some(&timeline)) => Conversation { rows, at, timeline }.change(at, change),
             (_, None) => {}
         }
     }
@@ -237,6 +240,8 @@ pub fn index(rows: &mut dyn RowsMut, update: &ViewUpdate) {
 /// The lists of one conversation.
 pub(super) struct Conversation<'a> {
     pub(super) rows: &'a mut dyn RowsMut,
+    /// The entry that is being added.
+    pub(super) at: Index,
     pub(super) timeline: Timeline,
 }
 
@@ -256,11 +261,13 @@ impl Conversation<'_> {
                 if self.has_expired(message) => {}
             Change::Posted {
                 author,
+                time,
                 thread,
                 ref mentions,
                 ref handles,
                 ref keywords,
                 ref audience,
+                calls_watchers,
                 also_to_channel,
                 is_tracked,
             } => {
@@ -269,9 +276,14 @@ impl Conversation<'_> {
                     self.rows.put(List::Partners(other), Row::new(one, 0));
                 }
                 let message = Message { index: at, thread, author };
+                self.rows.put(List::Authored(author), Row::new(at, 0));
                 if let Some(root) = thread {
-                    self.reply(at, root, author, is_tracked);
+                    summary::add_reply(self.rows, root, at, (author, is_tracked), time);
+                    self.reply(at, root, author);
                     self.call_followers(message, root, audience, is_tracked);
+                    if calls_watchers {
+                        self.call_watchers(root, is_tracked);
+                    }
                 } else if is_tracked {
                     audience
                         .iter()
@@ -286,6 +298,11 @@ impl Conversation<'_> {
                     // It is unread in one place only: in the thread for those whom it calls.
                     for Row { index: user, .. } in self.rows.all(List::Notified(at)) {
                         self.rows.put(List::Ticked(user, self.timeline.seen_by(user)), Row::new(at, at));
+                    }
+                    if let (Timeline::Channel(channel), Some(root), true) =
+                        (self.timeline, thread, is_tracked)
+                    {
+                        self.rows.put(List::Broadcasts(channel), Row::new(at, root));
                     }
                 }
             }
@@ -320,7 +337,7 @@ impl Conversation<'_> {
             Change::Controls { message } => self.rows.put(List::Details(message), Row::new(CONTROLS_ROW, at)),
             Change::Deleted { message, thread } => self.delete(message, thread),
             Change::Reacted { message, user, ref emoji, remove } => {
-                self.react(at, message, user, emoji, remove);
+                react(self.rows, at, message, user, emoji, remove);
             }
             Change::Pinned { message, remove }
                 if remove == self.rows.get(List::Pins(self.timeline), message).is_none() =>
@@ -338,34 +355,11 @@ impl Conversation<'_> {
         }
     }
 
-    fn react(&mut self, at: Index, message: Index, user: Index, emoji: &str, remove: bool) {
-        let (list, base) = (List::Reactions(message), Emoji::toneless(emoji));
-        let mut rows = self.rows.all(list);
-        match rows.iter().find(|row| row.value == user && row.emoji.as_deref() == Some(emoji)).cloned() {
-            None if !remove => {
-                self.rows.put(list, Row { index: at, value: user, emoji: Some(emoji.to_owned()) });
-            }
-            Some(own) if remove => {
-                rows.retain(|row| row.emoji.as_deref().map(Emoji::toneless) == Some(base));
-                if rows.iter().all(|row| *row == own || row.value == TAKEN_BACK) {
-                    rows.iter().for_each(|row| self.rows.delete(list, row.index));
-                } else if rows[0] == own {
-                    // The options of a poll must not change places when its author takes back their votes.
-                    self.rows.put(list, Row { value: TAKEN_BACK, ..own });
-                } else {
-                    self.rows.delete(list, own.index);
-                }
-            }
-            _ => note_repeat(self.rows, at),
-        }
-    }
-
     pub(super) fn kind_of(&self, message: Index) -> Option<RowKind> {
         self.rows.get(List::Timeline(self.timeline), message).map(RowKind::of)
     }
 
-    fn reply(&mut self, reply: Index, root: Index, author: Index, is_tracked: bool) {
-        self.rows.put(List::Thread(root), Row::new(reply, RowKind::Message { author, is_tracked }.value()));
+    fn reply(&mut self, reply: Index, root: Index, author: Index) {
         let expired = self.rows.get(List::Expired(self.timeline), root).map(RowKind::of);
         if expired.is_some() {
             self.update_root(root);
@@ -382,6 +376,7 @@ impl Conversation<'_> {
 
     fn delete(&mut self, message: Index, thread: Option<Index>) {
         self.rows.put(List::Revisions, Row::new(message, 0));
+        self.unlist_for_author(message, thread);
         self.detach(message, thread);
     }
 
@@ -390,6 +385,7 @@ impl Conversation<'_> {
             return;
         }
         let kind = self.kind_of(entry).unwrap_or(RowKind::Hidden);
+        self.unlist_for_author(entry, thread);
         self.rows.put(List::Expired(self.timeline), Row::new(entry, kind.value()));
         self.rows.remove(List::Timeline(self.timeline), entry..=entry);
         self.rows.remove(List::Revisions, entry..=entry);
@@ -397,14 +393,45 @@ impl Conversation<'_> {
         self.detach(entry, thread);
     }
 
+    /// Removes an entry of a deleted channel. A root comes before its replies.
+    fn purge(&mut self, entry: Index) {
+        self.remove_thread(entry);
+        self.unlist_for_author(entry, None);
+        self.rows.delete(List::Timeline(self.timeline), entry);
+        self.remove_calls(entry, None);
+        self.unlist_reply(entry);
+        remove_reactions(self.rows, entry);
+        self.rows.remove(List::Details(entry), ALL);
+    }
+
+    /// A message that has replies stays listed, because exports still have its place.
+    fn unlist_for_author(&mut self, message: Index, thread: Option<Index>) {
+        let list = thread.map_or(List::Timeline(self.timeline), List::Thread);
+        if let Some(RowKind::Message { author, .. }) = self.rows.get(list, message).map(RowKind::of)
+            && summary::reply_count(self.rows, message) == 0
+        {
+            self.rows.delete(List::Authored(author), message);
+        }
+    }
+
+    fn unlist_reply(&mut self, reply: Index) {
+        if let Timeline::Channel(channel) = self.timeline {
+            self.rows.delete(List::WatchedReplies(channel), reply);
+            self.rows.delete(List::Broadcasts(channel), reply);
+        }
+    }
+
     /// Removes what refers to a message that is gone.
     fn detach(&mut self, message: Index, thread: Option<Index>) {
-        self.remove_calls(message);
-        self.rows.remove(List::Reactions(message), ALL);
+        if let Some(root) = thread {
+            summary::remove_reply(self.rows, root, message);
+            self.unlist_reply(message);
+        }
+        self.remove_calls(message, thread);
+        remove_reactions(self.rows, message);
         self.rows.remove(List::Details(message), ALL);
         self.rows.remove(List::Pins(self.timeline), message..=message);
-        if let Some(root) = thread {
-            self.rows.remove(List::Thread(root), message..=message);
+        if thread.is_some() {
             // It may be in the conversation too.
             self.update_root(message);
         }
@@ -422,8 +449,10 @@ impl Conversation<'_> {
             return;
         }
         if self.rows.first(List::Thread(root), ALL, Order::Ascending).is_some() {
-            self.rows.put(timeline, Row::new(root, RowKind::DeletedRoot.value()));
-        } else if has_expired {
+            return self.rows.put(timeline, Row::new(root, RowKind::DeletedRoot.value()));
+        }
+        self.remove_thread(root);
+        if has_expired {
             self.rows.remove(timeline, root..=root);
         } else {
             self.rows.put(timeline, Row::new(root, RowKind::Hidden.value()));

@@ -8,6 +8,7 @@ mod calls;
 mod channels;
 mod colors;
 mod consequences;
+mod crowds;
 mod dates;
 mod devices;
 mod erasing;
@@ -64,6 +65,16 @@ fn team_of_version(cluster_version: u32) -> MemoryChat {
     chat.must("ana", "channel", json!({"channel": "cofre", "private": true}));
     chat.must("ana", "invite", json!({"channel": "cofre", "user": "bia"}));
     chat
+}
+
+/// Registers people who only join `geral`.
+fn bystanders(chat: &mut MemoryChat, count: usize) -> Vec<String> {
+    let names: Vec<_> = (0..count).map(|number| format!("pessoa{number}")).collect();
+    for name in &names {
+        chat.must(name, "login", json!({"hash": "$argon2id$"}));
+        chat.must(name, "join", json!({"channel": "geral"}));
+    }
+    names
 }
 
 /// Whether any entry of the log still holds that text.

@@ -211,7 +211,8 @@ impl OpenTables<'_> {
                 | List::Ticked(..)
                 | List::Choices(..)
                 | List::Holds(..)
-                | List::Replies(..)
+                | List::LateReplies(..)
+                | List::UnreadThreads(..)
         );
         let (kind, one, _) = list.key();
         !is_rare

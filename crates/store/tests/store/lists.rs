@@ -37,17 +37,18 @@ pub(crate) fn lists(chat: &MemoryChat) -> Vec<List> {
     });
     let mut lists = vec![List::Revisions, List::Colors];
     for of in conversations {
-        lists.extend(
-            users
-                .iter()
-                .flat_map(|user| [List::Mentions, List::Replies, List::Markers].map(|list| list(*user, of))),
-        );
+        lists.extend(users.iter().flat_map(|user| {
+            [List::Mentions, List::UnreadThreads, List::Markers].map(|list| list(*user, of))
+        }));
     }
     lists.extend(timelines.iter().flat_map(|timeline| [List::Timeline(*timeline), List::Pins(*timeline)]));
     let by_index = [
         List::Thread,
         List::Reactions,
         List::Followers,
+        List::Stances,
+        List::Summary,
+        List::ReactionCounts,
         List::Notified,
         List::Joined,
         List::Partners,

@@ -9,7 +9,9 @@ use papo_protocol::log::{Entry, Index};
 use papo_protocol::{Operation, Timeline};
 
 use super::rules::{Candidate, Message};
-use crate::views::{self, Call, List, Tables, follows, is_ticked, present, was_accepted};
+use crate::views::following::{SharedAudience, Watchers};
+use crate::views::rosters::is_roster;
+use crate::views::{self, Call, List, Row, Tables, follows, is_ticked, present, was_accepted};
 
 /// The most entries in one batch.
 const BATCH: Index = 512;
@@ -72,13 +74,13 @@ impl NotifierRead {
         match self.0 {
             Read::Messages { after, since, early } => {
                 let start = last_before(tables, after, since);
-                let (mut upto, mut messages) = (start, Vec::new());
+                let (mut upto, mut messages, mut audiences) = (start, Vec::new(), Audiences::default());
                 for index in start + 1..=tables.applied().min(start + BATCH) {
                     let entry = tables.entry(index);
                     if entry.as_ref().is_some_and(|entry| early.contains(&entry.time)) {
                         break;
                     }
-                    messages.extend(entry.and_then(|entry| message(tables, &entry)));
+                    messages.extend(entry.and_then(|entry| message(tables, &entry, &mut audiences)));
                     upto = index;
                 }
                 let progress = Progress { upto, has_more: upto == start + BATCH };
@@ -113,8 +115,46 @@ fn last_before(tables: &dyn Tables, mut low: Index, since: WallTime) -> Index {
     low
 }
 
+/// The shared audiences that one batch has read.
+#[derive(Default)]
+struct Audiences {
+    channels: BTreeMap<Index, Arc<Watchers>>,
+    threads: BTreeMap<Index, Arc<SharedAudience>>,
+    /// The members of rosters, each with the entry since which they are.
+    rosters: BTreeMap<Index, Vec<Row>>,
+}
+
+impl Audiences {
+    /// The users who have a call of their own for a message, and those whom the entry `at` calls through a roster.
+    fn calls(&mut self, tables: &dyn Tables, message: Index, at: Index) -> BTreeMap<Index, Call> {
+        let mut calls = BTreeMap::new();
+        // The rosters come last, so that a call of somebody's own wins.
+        for Row { index: called, value, .. } in tables.all(List::Notified(message)) {
+            let call = Call::of(value);
+            if !is_roster(called) {
+                calls.insert(called, call);
+            } else if call.at(message) == at {
+                let members = self.rosters.entry(called).or_insert_with(|| tables.all(List::Roster(called)));
+                for member in members.iter().filter(|member| (1..=at).contains(&member.value)) {
+                    calls.entry(member.index).or_insert(call);
+                }
+            }
+        }
+        calls
+    }
+
+    fn of_thread(&mut self, tables: &dyn Tables, channel: Index, root: Index) -> Arc<SharedAudience> {
+        let watchers = self
+            .channels
+            .entry(channel)
+            .or_insert_with(|| Arc::new(SharedAudience::watchers(tables, channel)));
+        let load = || Arc::new(SharedAudience::load(tables, root, Arc::clone(watchers)));
+        Arc::clone(self.threads.entry(root).or_insert_with(load))
+    }
+}
+
 /// The message that an entry writes, edits or calls to, as it is now; `None` if there is none, or it is imported, refused or deleted.
-fn message(tables: &dyn Tables, entry: &Entry) -> Option<Message> {
+fn message(tables: &dyn Tables, entry: &Entry, audiences: &mut Audiences) -> Option<Message> {
     let operation = entry.payload.native_operation()?;
     let (at, author) = (entry.index, entry.author.id(entry.index));
     let (index, thread) = match operation {
@@ -126,27 +166,34 @@ fn message(tables: &dyn Tables, entry: &Entry) -> Option<Message> {
         return None;
     }
     let (mut called, mut marked) = (Vec::new(), Vec::new());
-    let mut mentioned = Vec::new();
-    for row in tables.all(List::Notified(index)) {
-        let (user, call) = (row.index, Call::of(row.value));
+    let (mut mentioned, mut called_later) = (Vec::new(), Vec::new());
+    for (user, call) in audiences.calls(tables, index, at) {
         if call.at(index) == at {
             let is_follower = || thread.and_then(|root| follows(tables, root, user)) == Some(true);
             called.extend((call.mentioned_at.is_some() || is_follower()).then_some(user));
             marked.push(user);
             mentioned.extend(call.mentioned_at.map(|_| user));
+        } else {
+            called_later.push(user);
         }
     }
     let timeline = Timeline::between(author, operation.handler().conversation()?.id(at));
-    Some(Message { index, at, author, timeline, thread, called, marked, mentioned })
+    let shared = match (timeline, thread) {
+        (Timeline::Channel(channel), Some(root)) if at == index => {
+            Some(audiences.of_thread(tables, channel, root))
+        }
+        _ => None,
+    };
+    Some(Message { index, at, author, timeline, thread, called, marked, mentioned, shared, called_later })
 }
 
 fn is_unread(
     tables: &dyn Tables,
-    &Candidate { user, conversation, thread, index, at, .. }: &Candidate,
+    &Candidate { user, conversation, thread, index, at, is_shared, .. }: &Candidate,
 ) -> bool {
     let (place, floor) = ((conversation, thread), views::Progress::floor(tables, user, conversation));
     // Before cluster version 3, a reply may notify somebody for whom it is not counted.
-    let is_counted = thread.is_none() || tables.get(List::Notified(index), user).is_some();
+    let is_counted = thread.is_none() || is_shared || tables.get(List::Notified(index), user).is_some();
     views::Progress::load(tables, user, place, floor).marker < at
         && !(is_counted && is_ticked(tables, user, place, index, at))
 }

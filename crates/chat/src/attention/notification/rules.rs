@@ -8,6 +8,7 @@ use papo_protocol::log::{Entry, Index};
 use papo_protocol::operation::EVERYBODY;
 use papo_protocol::{ConversationId, NotifyLevel, Timeline};
 
+use crate::views::following::SharedAudience;
 use crate::{
     ChatState, DueReminder, Live, Notification, Route, attention, channels, credentials, preferences, records,
 };
@@ -27,6 +28,19 @@ pub(super) struct Message {
     pub(super) marked: Vec<Index>,
     /// Only those whom it mentions.
     pub(super) mentioned: Vec<Index>,
+    /// For a reply in a channel: those whom it may call although the lists above lack them.
+    pub(super) shared: Option<Arc<SharedAudience>>,
+    /// The users whom it calls by another entry instead, sorted.
+    pub(super) called_later: Vec<Index>,
+}
+
+impl Message {
+    /// Its shared audience, if it calls the user as one of that.
+    fn shared_with(&self, user: Index) -> Option<&SharedAudience> {
+        let audience = self.shared.as_deref()?;
+        (audience.shares(user, self.index) && self.called_later.binary_search(&user).is_err())
+            .then_some(audience)
+    }
 }
 
 /// A message that a user is notified of, unless they have read it.
@@ -37,6 +51,7 @@ pub(super) struct Candidate {
     pub(super) thread: Option<Index>,
     pub(super) index: Index,
     pub(super) at: Index,
+    pub(super) is_shared: bool,
     author: Index,
 }
 
@@ -67,8 +82,11 @@ pub(super) fn candidates(
                     return it.author != user
                         && [EVERYBODY, user].iter().any(|user| it.mentioned.contains(user));
                 }
-                let is_called = [EVERYBODY, user].iter().any(|user| it.called.binary_search(user).is_ok());
-                let is_marked = it.thread.is_none() || it.marked.binary_search(&user).is_ok();
+                let shared = it.shared_with(user);
+                let is_called = [EVERYBODY, user].iter().any(|user| it.called.binary_search(user).is_ok())
+                    || shared.is_some_and(|audience| audience.is_follower(user));
+                let is_marked =
+                    it.thread.is_none() || shared.is_some() || it.marked.binary_search(&user).is_ok();
                 let is_reminder = conversation == ConversationId::User(user) && it.marked.contains(&user);
                 (it.author != user || is_reminder)
                     && (is_called || level == NotifyLevel::All && it.at == it.index && is_marked)
@@ -76,13 +94,10 @@ pub(super) fn candidates(
             let mut threads = BTreeSet::new();
             let newest =
                 messages.iter().filter(|it| concerns(it) && (it.at != it.index || threads.insert(it.thread)));
-            let newest = newest.map(|&&Message { index, at, author, thread, .. }| Candidate {
-                at,
-                user,
-                conversation,
-                thread,
-                index,
-                author,
+            let newest = newest.map(|message| {
+                let Message { index, at, author, thread, .. } = **message;
+                let is_shared = message.shared_with(user).is_some();
+                Candidate { user, conversation, thread, index, at, is_shared, author }
             });
             candidates.extend(newest.filter(|it| !is_read(live, it)));
         }
@@ -102,7 +117,10 @@ fn audience(chat: &ChatState, timeline: Timeline, messages: &[&Message]) -> BTre
             chat.channels.members(channel).collect()
         }
         Timeline::Channel(channel) => {
-            preferences::watchers(chat, channel).into_iter().chain(called()).collect()
+            let threads: BTreeMap<_, _> =
+                messages.iter().filter_map(|it| it.thread.zip(it.shared.as_deref())).collect();
+            let followers = threads.into_values().flat_map(SharedAudience::followers);
+            preferences::watchers(chat, channel).into_iter().chain(called()).chain(followers).collect()
         }
         Timeline::Inbox(_) => BTreeSet::new(),
     }
@@ -143,7 +161,8 @@ pub(super) fn reminder(
     })?;
     let (conversation, record, author) =
         (attention::saved_in(chat, user, message)?, records::record(chat, entry)?, entry.author.id(message));
-    let candidate = Candidate { user, conversation, thread: None, index: message, at, author };
+    let candidate =
+        Candidate { user, conversation, thread: None, index: message, at, is_shared: false, author };
     let plain = notification(chat, candidate, record.text()?.into(), now)?;
     Some(Notification {
         route: Route::Reminder { message, link: record.link() },
@@ -158,7 +177,7 @@ fn notification(
     text: Arc<str>,
     now: WallTime,
 ) -> Option<Notification> {
-    let Candidate { user, conversation, thread, index, at, author } = candidate;
+    let Candidate { user, conversation, thread, index, at, author, .. } = candidate;
     let is_barred =
         |id| credentials::is_session_barred(chat, user, chat.credentials.subscriptions.by_id[&id].session_id);
     let subscriptions: Vec<_> =

@@ -1,5 +1,6 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
 
 use papo_protocol::log::Index;
 use papo_protocol::operation::EVERYBODY;
@@ -12,7 +13,8 @@ use crate::attention;
 use crate::attention::reminders::AppearedReminder;
 use crate::history::reads::messages::find::Stored;
 use crate::query::{Asker, Plan, QueryRule};
-use crate::views::{ALL, CallRow, List, Order, Progress, Row, Tables, is_ticked};
+use crate::views::rosters::Enrolment;
+use crate::views::{ALL, CallRow, List, Order, Progress, Row, Tables, is_ticked, watching};
 
 /// Looking into one channel's list costs about as much as skipping this many rows.
 const ROWS_PER_SEEK: usize = 16;
@@ -114,12 +116,82 @@ impl Finder<'_> {
                 self.scan(List::CallsToAll(Some(*channel)), usize::MAX);
             }
         }
+        let is_member = |channel: &Index| self.channels.binary_search(channel).is_ok();
+        let watched: Vec<_> = self.reader.watched.keys().copied().filter(is_member).collect();
+        let crowded: Vec<_> = self.reader.crowded.iter().copied().filter(|it| is_member(&it.0)).collect();
+        let rosters: Vec<_> =
+            self.reader.rosters.iter().filter(|it| is_member(&it.value)).map(|it| it.index).collect();
+        for roster in rosters {
+            self.scan_roster(&Enrolment::load(self.reader.tables, self.reader.user, roster));
+        }
+        for channel in watched {
+            self.scan_watched(channel);
+        }
+        // New threads fill the page soonest.
+        for (channel, root) in crowded.into_iter().rev() {
+            let (conversation, mut calls) = (ConversationId::Channel(channel), Vec::new());
+            self.reader.follower(conversation, root).scan_crowded(self.range(), &mut |reply| {
+                calls.extend(self.shared_call(conversation, reply));
+                calls.len() < self.wanted
+            });
+            self.add(calls);
+        }
+    }
+
+    /// The indices that can still get onto the page.
+    fn range(&self) -> RangeInclusive<Index> {
+        self.found.get(self.wanted - 1).map_or(0, |oldest| oldest.at)..=self.last
+    }
+
+    /// Adds the messages that have called the user through a roster.
+    fn scan_roster(&mut self, enrolment: &Enrolment) {
+        let (Reader { tables, user, .. }, extent) = (&self.reader, enrolment.extent());
+        let range = *self.range().start().max(extent.start())..=self.last.min(*extent.end());
+        let is_for_user = |call: &Found| {
+            tables.get(List::Mentions(enrolment.roster, call.conversation), call.message) != Some(*user)
+                && enrolment.is_called_by(*tables, call.message)
+        };
+        let mut calls = Vec::new();
+        tables.scan(List::Calls(enrolment.roster), range, Order::Descending, &mut |row| {
+            calls.extend(self.call(&row, false).filter(is_for_user));
+            calls.len() < self.wanted
+        });
+        self.add(calls);
+    }
+
+    /// Adds the replies that have called the user as a watcher of a channel.
+    fn scan_watched(&mut self, channel: Index) {
+        let (Reader { tables, user, .. }, conversation) = (&self.reader, ConversationId::Channel(channel));
+        let mut calls = Vec::new();
+        for span in watching::spans(*tables, *user, channel, self.range()).into_iter().rev() {
+            // A thread in which the user has a stance may have any number of replies in a row, so its stance is kept.
+            let mut overridden = None;
+            if calls.len() < self.wanted {
+                tables.scan(List::WatchedReplies(channel), span, Order::Descending, &mut |row| {
+                    if overridden.is_none_or(|(root, since)| root != row.value || row.index < since) {
+                        match self.reader.follower(conversation, row.value).stance_at(row.index) {
+                            Some(stance) => overridden = Some((row.value, stance.since)),
+                            None => calls.extend(self.shared_call(conversation, row.index)),
+                        }
+                    }
+                    calls.len() < self.wanted
+                });
+            }
+        }
+        self.add(calls);
+    }
+
+    /// `None` if the user has a call of their own for that reply.
+    fn shared_call(&self, conversation: ConversationId, reply: Index) -> Option<Found> {
+        let is_listed = self.reminded.contains(&reply)
+            || self.reader.tables.get(List::Notified(reply), self.reader.user).is_some();
+        (!is_listed).then_some(Found { at: reply, message: reply, conversation, kind: None })
     }
 
     /// Adds the calls of a list that belong on the page. Returns false if it has stopped after `most_rows`.
     fn scan(&mut self, list: List, most_rows: usize) -> bool {
         let Reader { tables, user, .. } = self.reader;
-        let mut first = self.found.get(self.wanted - 1).map_or(0, |oldest| oldest.at);
+        let mut first = *self.range().start();
         if let List::CallsToAll(Some(channel)) = list {
             first = first.max(Progress::joined(tables, user, ConversationId::Channel(channel)));
         }

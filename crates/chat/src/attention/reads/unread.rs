@@ -1,4 +1,5 @@
 pub(crate) mod reader;
+mod replies;
 
 use papo_protocol::Refusal;
 use papo_protocol::query::{QueryReply, Unread, UnreadConversation, UnreadCounts};

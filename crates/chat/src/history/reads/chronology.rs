@@ -7,7 +7,6 @@ use std::ops::Range;
 use papo_protocol::clock::{Lamport, WallTime};
 use papo_protocol::log::Index;
 
-use crate::views::imports::has_imports;
 use crate::views::{List, Order, RowKind, Tables};
 
 /// A message, with the time and the clock of its first writing.
@@ -62,11 +61,7 @@ impl Chronology<'_> {
         let indices = |list| self.tables.all(list).into_iter().map(|row| row.index);
         match self.list {
             List::Timeline(timeline) => indices(List::Rewinds(timeline)).collect(),
-            // The views note no rewinds of threads, which are short.
-            List::Thread(root) if has_imports(self.tables, &(root..=self.tables.applied())) => {
-                let replies: Vec<_> = indices(self.list).filter_map(|reply| self.written(reply)).collect();
-                replies.windows(2).filter(|pair| pair[1] < pair[0]).map(|pair| pair[1].index).collect()
-            }
+            List::Thread(root) => indices(List::ThreadRewinds(root)).collect(),
             _ => Vec::new(),
         }
     }

@@ -1,3 +1,6 @@
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
 use papo_protocol::log::Index;
 use papo_protocol::query::{LookedUp, Lookup, LookupReply, PAGE_BYTES, QueryReply, RemovedMessage};
 use papo_protocol::{ConversationId, Refusal, Timeline};
@@ -6,28 +9,38 @@ use super::messages::find::{Stored, conversation_of, linked};
 use super::messages::show;
 use crate::channels;
 use crate::query::{Asker, Plan, QueryRule};
-use crate::views::{ALL, List, RowKind, Tables};
+use crate::views::{ALL, List, Row, RowKind, Tables};
 
 impl QueryRule for Lookup {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (user, Self { targets, links, before }) = (asker.user()?, self.clone());
-        let read = move |tables: &dyn Tables| -> (Vec<Found>, Option<Index>) {
+        let read = move |tables: &dyn Tables| -> (Vec<Arc<Found>>, Option<Index>) {
             let linked = links.iter().flat_map(|link| match link.strip_prefix('-') {
                 Some(time) => written_at(tables, time),
                 None => linked(tables, link).map(|entry| entry.index).into_iter().collect(),
             });
-            let found = targets.into_iter().chain(linked).filter_map(|index| find(tables, user, index));
+            let (mut known, mut threads) = (BTreeMap::new(), BTreeMap::new());
+            let found = targets.into_iter().chain(linked).filter_map(|index| {
+                known
+                    .entry(index)
+                    .or_insert_with(|| find(tables, user, index, &mut threads).map(Arc::new))
+                    .clone()
+            });
             (found.collect(), before.map(|micros| first_since(tables, micros) - 1))
         };
         Ok(Plan::read(read, move |(found, last_before), chat, find_mentions| {
             let (mut reply, mut bytes) = (LookupReply { last_before, ..LookupReply::default() }, 0);
-            for Found { index, conversation, shown, followers } in found {
+            for &Found { index, conversation, ref shown, ref followers } in found.iter().map(Arc::as_ref) {
                 if !channels::may_open(chat, user, conversation) {
+                    continue;
+                }
+                if bytes > PAGE_BYTES && shown.is_some() {
+                    reply.rest.push(index);
                     continue;
                 }
                 let (channel, with) = channels::conversation_keys(chat, conversation);
                 let message = shown.as_ref().and_then(|stored| show::detailed(chat, stored, find_mentions));
-                let Some((message, stored)) = message.zip(shown) else {
+                let Some((message, stored)) = message.zip(shown.as_ref()) else {
                     reply.removed.push(RemovedMessage { index, channel, with });
                     continue;
                 };
@@ -83,7 +96,13 @@ struct Found {
     followers: Vec<Index>,
 }
 
-fn find(tables: &dyn Tables, user: Index, index: Index) -> Option<Found> {
+/// `threads` keeps the participants of the threads that were read for other targets.
+fn find(
+    tables: &dyn Tables,
+    user: Index,
+    index: Index,
+    threads: &mut BTreeMap<Index, Vec<Row>>,
+) -> Option<Found> {
     let entry = tables.entry(Some(index).filter(|index| ALL.contains(index))?)?;
     let thread = entry.payload.operation()?.extensions()?.reply_to;
     let conversation = conversation_of(&entry, user)?;
@@ -94,12 +113,11 @@ fn find(tables: &dyn Tables, user: Index, index: Index) -> Option<Found> {
     let shown = row
         .filter(|value| RowKind::of(*value).is_shown())
         .and_then(|_| Stored::load(tables, timeline, index));
-    let mut followers = thread.map(|root| tables.all(List::Followers(root))).unwrap_or_default();
-    followers.retain(|row| row.value <= index && row.index != entry.author.id(index));
-    Some(Found {
-        index,
-        conversation,
-        shown,
-        followers: followers.into_iter().map(|row| row.index).collect(),
-    })
+    let participants =
+        thread.map(|root| &*threads.entry(root).or_insert_with(|| tables.all(List::Followers(root))));
+    let followers = participants
+        .into_iter()
+        .flatten()
+        .filter(|row| row.value <= index && row.index != entry.author.id(index));
+    Some(Found { index, conversation, shown, followers: followers.map(|row| row.index).collect() })
 }

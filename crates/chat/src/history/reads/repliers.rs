@@ -5,12 +5,8 @@ use papo_protocol::{ConversationId, Refusal};
 use super::messages::find::conversation_of;
 use crate::channels;
 use crate::query::{Asker, Plan, QueryRule};
-use crate::views::{ALL, List, Order, RowKind, Tables};
-
-/// The most people that are named for one thread.
-const MAX_USERS: usize = 3;
-/// How many of a thread's last replies are looked at. A bot may have written all of a very long thread.
-const MAX_REPLIES: usize = 1000;
+use crate::views::summary::last_repliers;
+use crate::views::{ALL, Tables};
 
 impl QueryRule for Repliers {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
@@ -44,19 +40,4 @@ fn find(tables: &dyn Tables, user: Index, root: Index) -> Option<Found> {
     let conversation = conversation_of(&tables.entry(root)?, user)?;
     let authors = last_repliers(tables, root);
     (!authors.is_empty()).then_some(Found { root, conversation, authors })
-}
-
-pub(super) fn last_repliers(tables: &dyn Tables, root: Index) -> Vec<Index> {
-    let mut authors = Vec::new();
-    let mut replies = 0;
-    tables.scan(List::Thread(root), ALL, Order::Descending, &mut |row| {
-        if let RowKind::Message { author, .. } = RowKind::of(row.value)
-            && !authors.contains(&author)
-        {
-            authors.push(author);
-        }
-        replies += 1;
-        authors.len() < MAX_USERS && replies < MAX_REPLIES
-    });
-    authors
 }

@@ -71,11 +71,13 @@ pub(super) fn apply_message(
     let ApplyContext { author, is_tracked, .. } = context;
     chat.note(Change::Posted {
         author,
+        time: context.time,
         thread: extensions.reply_to,
         mentions: extensions.mentions.ids(extensions.mentions_all),
         handles: handles::handle_mentions(chat, &extensions.mentions, conversation.id(context.index)),
         keywords: KeywordMatches::default(),
         audience: preferences::audience(chat, conversation.id(context.index), extensions.reply_to.is_some()),
+        calls_watchers: chat.cluster.rules().notifies_of_all_replies(),
         also_to_channel: extensions.also_to_channel,
         is_tracked,
     });

@@ -1,5 +1,3 @@
-use std::collections::BTreeSet;
-
 use papo_protocol::log::{Index, Name};
 use papo_protocol::operation::{OperationHandler, React};
 use papo_protocol::{Record, Refusal};
@@ -8,7 +6,7 @@ use super::target;
 use crate::ChatState;
 use crate::consequences::NoConsequences;
 use crate::operation::{ApplyContext, Rule};
-use crate::views::{Change, List, Rows, TAKEN_BACK};
+use crate::views::{Change, List, Rows};
 
 impl Rule for React {
     fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
@@ -22,15 +20,15 @@ impl Rule for React {
     }
 
     fn check_limits(&self, rows: &dyn Rows, author: Index) -> Result<(), Refusal> {
-        let mut reactions = rows.all(List::Reactions(self.target));
-        reactions.retain(|row| row.value != TAKEN_BACK);
-        let emoji = Some(self.emoji.as_str());
-        if self.remove || reactions.iter().any(|row| row.value == author && row.emoji.as_deref() == emoji) {
+        let mut counts = rows.all(List::ReactionCounts(self.target));
+        counts.retain(|count| count.value > 0);
+        let same = counts.iter().find(|count| count.emoji.as_deref() == Some(self.emoji.as_str()));
+        if self.remove || same.is_some_and(|count| rows.get(List::Reactors(count.index), author).is_some()) {
             return Ok(());
         }
-        let different: BTreeSet<_> =
-            reactions.iter().map(|row| row.emoji.as_deref()).chain([emoji]).collect();
-        let fits = different.len() <= Self::MAX_EMOJI && reactions.len() < Self::MAX_REACTIONS;
+        let reactions: u64 = counts.iter().map(|count| count.value).sum();
+        let different = counts.len() + usize::from(same.is_none());
+        let fits = different <= Self::MAX_EMOJI && reactions < Self::MAX_REACTIONS as u64;
         if fits { Ok(()) } else { Err(Refusal::TooManyReactions) }
     }
 

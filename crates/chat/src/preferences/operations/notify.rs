@@ -3,6 +3,7 @@ use papo_protocol::{ConversationId, NotifyLevel, Refusal};
 
 use crate::consequences::NoConsequences;
 use crate::operation::{ApplyContext, Rule};
+use crate::preferences::levels::note_watching;
 use crate::views::Change;
 use crate::{ChatState, channels};
 
@@ -40,6 +41,7 @@ impl Rule for SetNotifyLevel {
             chat.preferences
                 .watchers
                 .extend((self.level == LevelChoice::All).then_some((channel, context.author)));
+            note_watching(chat, context.author, channel);
         }
         chat.note(Change::Preferences { user: context.author });
         Ok(())

@@ -404,3 +404,32 @@ fn only_a_reminder_rings_outside_working_hours() {
     scene.notifier.remind(DueReminder::new(bia, target, scene.chat.state.last_applied()));
     assert_eq!(scene.pushes(), ["bia: olhem"]);
 }
+
+#[test]
+fn replies_in_a_crowded_thread_and_a_large_handle_are_pushed_to_those_whom_they_call() {
+    let mut scene = Scene::new();
+    let root = say(&mut scene.chat, "ana", "geral", "pergunta");
+    for name in bystanders(&mut scene.chat, 40) {
+        scene.chat.must(&name, "follow", json!({"target": root}));
+    }
+    reply(&mut scene.chat, "ana", root);
+    scene.chat.must("bia", "follow", json!({"target": root}));
+    assert_eq!(scene.pushes(), [""; 0], "she has come after that reply");
+    reply(&mut scene.chat, "caio", root);
+    assert_eq!(scene.pushes(), ["ana: resposta", "bia: resposta"]);
+
+    let read = reply(&mut scene.chat, "ana", root);
+    scene.chat.must("bia", "mark_read", json!({"target": read}));
+    assert_eq!(scene.pushes(), ["caio: resposta"]);
+    reply(&mut scene.chat, "ana", root);
+    scene.chat.must("caio", "follow", json!({"target": root, "remove": true}));
+    assert_eq!(scene.pushes(), ["bia: resposta"]);
+
+    scene.chat.must("ana", "handle", json!({"channel": "geral", "handle": "equipe"}));
+    scene.chat.must(
+        "ana",
+        "publish",
+        json!({"channel": "geral", "message": "@equipe", "mentions": ["equipe"]}),
+    );
+    assert_eq!(scene.pushes(), ["bia: @equipe", "caio: @equipe"]);
+}

@@ -51,6 +51,11 @@ fn counts_and_activity_equal_those_of_a_naive_model_before_and_after_markers_are
     for seed in 0..papo_fuzz::seed_count(70) {
         let (mut chat, mut random) =
             (busy_team(seed, if seed < 25 { 300 } else { 0 }), fastrand::Rng::with_seed(seed));
+        if seed % 2 == 1 && seed >= 25 {
+            // So many get their calls through a roster.
+            bystanders(&mut chat, 33);
+            chat.must("ana", "handle", json!({"channel": "geral", "handle": "equipe"}));
+        }
         (0..seed * 5).for_each(|_| chat.act_as_reader(&mut random));
         let before = USERS.map(|user| chat.ask(user, "unread", json!({})));
         chat.save_markers();

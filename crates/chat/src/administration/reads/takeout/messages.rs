@@ -1,4 +1,7 @@
-//! The messages of an export. They are found in the log, so that several stretches of it can be read at once.
+//! The messages of an export. They come in the order of the log, so that several stretches of it can be read at once.
+
+use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
 
 use papo_protocol::clock::{WallTime, timestamp};
 use papo_protocol::log::{Index, Name};
@@ -11,10 +14,10 @@ use crate::ChatState;
 use crate::history::reads::messages::find::Stored;
 use crate::history::reads::messages::show;
 use crate::query::Plan;
-use crate::views::{List, RowKind, TAKEN_BACK, Tables, timeline_of, was_accepted};
+use crate::views::{List, Order, RowKind, TAKEN_BACK, Tables, timeline_of, was_accepted};
 
 /// How many entries one read looks at. Other reads wait meanwhile.
-const LOOKS: Index = 4096;
+const LOOKS: usize = 4096;
 
 struct Found {
     timeline: Timeline,
@@ -24,10 +27,10 @@ struct Found {
 
 pub(super) fn plan(scope: Scope, after: Index, upto: Index) -> Plan {
     let read = move |tables: &dyn Tables| {
-        let last = after.saturating_add(LOOKS).min(upto).min(tables.applied());
-        let indices = after.saturating_add(1)..=last;
+        let (indices, last) =
+            candidates(tables, &scope, after.saturating_add(1)..=upto.min(tables.applied()));
         let found: Vec<_> =
-            indices.filter_map(|index| find(tables, &scope, index)).take(PAGE_ITEMS).collect();
+            indices.into_iter().filter_map(|index| find(tables, &scope, index)).take(PAGE_ITEMS).collect();
         let reached = found.get(PAGE_ITEMS - 1).map_or(last.max(after), |found| found.stored.entry.index);
         (scope, found, reached)
     };
@@ -47,6 +50,41 @@ pub(super) fn plan(scope: Scope, after: Index, upto: Index) -> Plan {
         }
         Ok(page.into_reply())
     })
+}
+
+/// The first entries of a range that may be within the limits, and the index up to which there are no others.
+fn candidates(tables: &dyn Tables, scope: &Scope, range: RangeInclusive<Index>) -> (Vec<Index>, Index) {
+    let (first, mut last) = range.into_inner();
+    let Some(lists) = lists(tables, scope) else {
+        last = last.min(first.saturating_add(LOOKS as Index - 1));
+        return ((first..=last).collect(), last);
+    };
+    let mut found = BTreeSet::new();
+    for list in lists {
+        tables.scan(list, first..=last, Order::Ascending, &mut |row| {
+            found.insert(row.index);
+            if found.len() > LOOKS
+                && let Some(omitted) = found.pop_last()
+            {
+                last = omitted - 1;
+            }
+            row.index < last
+        });
+    }
+    (found.into_iter().collect(), last)
+}
+
+/// The lists that have all messages of one person or one channel; `None` for an export of everything.
+fn lists(tables: &dyn Tables, scope: &Scope) -> Option<Vec<List>> {
+    let of_channel = |channel: &Index| List::Timeline(Timeline::Channel(*channel));
+    let Some(accounts) = &scope.person else { return Some(vec![of_channel(scope.channel.as_ref()?)]) };
+    let mut lists: Vec<_> = scope.groups.iter().map(of_channel).collect();
+    for user in accounts.iter().map(|account| account.user) {
+        lists.push(List::Authored(user));
+        let partners = tables.all(List::Partners(user));
+        lists.extend(partners.iter().map(|row| List::Timeline(Timeline::pair(user, row.index))));
+    }
+    Some(lists)
 }
 
 fn find(tables: &dyn Tables, scope: &Scope, index: Index) -> Option<Found> {

@@ -1,19 +1,22 @@
 //! Finds what one user has not read.
 
+use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
 use papo_protocol::attention::reads::unread::MAX_LISTED;
 use papo_protocol::log::Index;
 use papo_protocol::operation::EVERYBODY;
-use papo_protocol::query::{LateMention, Unread, UnreadConversation, UnreadMessage, UnreadThread};
+use papo_protocol::query::{LateMention, Unread, UnreadConversation, UnreadMessage};
 use papo_protocol::{ConversationId, Timeline};
 
-use crate::views::{ALL, List, Order, Place, Progress, RowKind, Tables, reply_called_at};
+use crate::views::following::crowded_threads;
+use crate::views::rosters::Enrolment;
+use crate::views::{ALL, Follower, List, Order, Place, Progress, Row, RowKind, Tables};
 
 /// How many of the newest records of a conversation are looked at. Replies, reactions and the asker's own messages are not
 /// counted, so [`Unread::MAX_COUNT`] alone does not bound the work. Mentions are found beyond it too.
 const MAX_ROWS: usize = 10_000;
-const MAX_COUNT: usize = Unread::MAX_COUNT as usize;
+pub(super) const MAX_COUNT: usize = Unread::MAX_COUNT as usize;
 
 /// An unread message, and the entry by which it calls: itself, or the edit that added its mention.
 pub(super) type Counted = (UnreadMessage, Index);
@@ -22,13 +25,51 @@ pub(crate) struct Reader<'a> {
     pub(in crate::attention) tables: &'a dyn Tables,
     pub(in crate::attention) user: Index,
     unsaved: BTreeMap<Place, Index>,
-    all_read: Index,
+    pub(super) all_read: Index,
+    /// The crowded threads that the user has followed, each after its channel, ascending.
+    pub(in crate::attention) crowded: Vec<(Index, Index)>,
+    /// The channels that the user has watched, each with their cursor.
+    pub(in crate::attention) watched: BTreeMap<Index, Index>,
+    /// The rosters that the user was ever on, each with its channel.
+    pub(in crate::attention) rosters: Vec<Row>,
 }
 
 impl<'a> Reader<'a> {
     /// `unsaved` are the markers that the log may lack.
     pub(crate) fn new(tables: &'a dyn Tables, user: Index, unsaved: BTreeMap<Place, Index>) -> Self {
-        Self { tables, user, unsaved, all_read: tables.get(List::AllRead, user).unwrap_or(0) }
+        Self {
+            tables,
+            user,
+            unsaved,
+            all_read: tables.get(List::AllRead, user).unwrap_or(0),
+            crowded: crowded_threads(tables, user),
+            rosters: tables.all(List::RostersOfUser(user)),
+            watched: tables.all(List::Watched(user)).iter().map(|row| (row.index, row.value)).collect(),
+        }
+    }
+
+    pub(in crate::attention) fn follower(&self, conversation: ConversationId, root: Index) -> Follower<'a> {
+        Follower { rows: self.tables, user: self.user, conversation, root }
+    }
+
+    /// The roots of the crowded threads that the user has followed in a channel.
+    pub(super) fn crowded_in(&self, channel: Index) -> impl Iterator<Item = Index> {
+        let threads = &self.crowded[self.crowded.partition_point(|(its, _)| *its < channel)..];
+        threads.iter().take_while(move |(its, _)| *its == channel).map(|(_, root)| *root)
+    }
+
+    /// The replies after `marker` that went to the conversation too, each with its root, if the user may share any.
+    fn broadcasts(&self, timeline: Timeline, marker: Index) -> BTreeMap<Index, Index> {
+        match timeline {
+            Timeline::Channel(channel)
+                if self.watched.contains_key(&channel) || self.crowded_in(channel).next().is_some() =>
+            {
+                let newer = marker + 1..=*ALL.end();
+                let rows = self.tables.take(List::Broadcasts(channel), newer, Order::Descending, MAX_ROWS);
+                rows.iter().map(|row| (row.index, row.value)).collect()
+            }
+            _ => BTreeMap::new(),
+        }
     }
 
     /// These channels, then the user's private conversations.
@@ -72,21 +113,26 @@ impl<'a> Reader<'a> {
         // Each with the entry that mentioned the user, if one did.
         let mut unread: BTreeMap<Index, Option<Index>> =
             unread.into_iter().map(|index| (index, None)).collect();
-        for mentioned in [user, EVERYBODY] {
+        let rosters = self.rosters.iter().filter(|row| ConversationId::Channel(row.value) == of);
+        let rosters = rosters.map(|row| (row.index, Some(Enrolment::load(tables, user, row.index))));
+        for (mentioned, enrolment) in [(user, None), (EVERYBODY, None)].into_iter().chain(rosters) {
+            let (first, last) = enrolment.as_ref().map_or(ALL, Enrolment::extent).into_inner();
+            let is_called = |message| enrolment.as_ref().is_none_or(|it| it.is_called_by(tables, message));
             let mentions = List::Mentions(mentioned, of);
-            let newer =
-                progress.upto() + 1..=unread.last_key_value().map_or(0, |(last, _)| *last).max(unscanned);
+            let newer = progress.upto() + 1
+                ..=unread.last_key_value().map_or(0, |(last, _)| *last).max(unscanned).min(last);
             for row in tables.take(mentions, newer, Order::Descending, MAX_COUNT + ticked.len()) {
                 let is_unread = unread.contains_key(&row.index)
                     || row.index <= unscanned && !ticked.contains_key(&row.index);
-                if is_unread && row.value != user {
+                if is_unread && row.value != user && is_called(row.index) {
                     unread.entry(row.index).or_default().get_or_insert(row.index);
                 }
             }
-            let (late, newer) = (List::LateMentions(mentioned, of), progress.marker + 1..=*ALL.end());
+            let (late, newer) = (List::LateMentions(mentioned, of), first.max(progress.marker + 1)..=last);
             for edit in tables.take(late, newer, Order::Ascending, MAX_COUNT + ticked.len()) {
                 if ticked.get(&edit.value) < Some(&edit.index)
                     && tables.get(mentions, edit.value) != Some(user)
+                    && is_called(edit.value)
                 {
                     let at = unread.entry(edit.value).or_default();
                     *at = Some(edit.index).max(*at);
@@ -115,6 +161,14 @@ impl<'a> Reader<'a> {
     ) -> (Vec<Index>, Index) {
         let (marker, mut rows, mut end) = (progress.upto(), 0, Some(*ALL.end()));
         let (mut unread, mut unscanned) = (Vec::new(), 0);
+        let broadcasts = OnceCell::new();
+        let is_counted_in_thread = |message| {
+            let root = broadcasts.get_or_init(|| self.broadcasts(timeline, marker)).get(&message);
+            root.is_some_and(|root| {
+                !progress.is_held(message)
+                    && self.follower(timeline.seen_by(self.user), *root).shares(message)
+            })
+        };
         counts.upto = marker;
         while let Some(last) = end.take() {
             let mut untracked = None;
@@ -130,7 +184,9 @@ impl<'a> Reader<'a> {
                     untracked = Some(row.index).filter(|index| *index > marker);
                     return false;
                 }
-                if (author != self.user || progress.is_target(row.index)) && !ticked.contains_key(&row.index)
+                if (author != self.user || progress.is_target(row.index))
+                    && !ticked.contains_key(&row.index)
+                    && !is_counted_in_thread(row.index)
                 {
                     unread.push(row.index);
                     counts.upto = marker;
@@ -146,35 +202,5 @@ impl<'a> Reader<'a> {
             }
         }
         (unread, unscanned)
-    }
-
-    /// Beyond the limit, only mentions add a thread.
-    fn count_replies(&self, of: ConversationId, conversation: &mut UnreadConversation) -> Vec<Counted> {
-        let (mut threads, mut counted) = (BTreeMap::new(), Vec::new());
-        self.tables.scan(List::Replies(self.user, of), ALL, Order::Descending, &mut |row| {
-            let (thread, mention) = (row.value / 2, row.value % 2 == 1);
-            let has_room = counted.len() < if mention { 2 * MAX_COUNT } else { MAX_COUNT };
-            if !has_room && !threads.contains_key(&thread) {
-                return true;
-            }
-            let (progress, counts) = threads.entry(thread).or_insert_with(|| {
-                let progress = self.progress((of, Some(thread)), conversation.joined);
-                let counts = UnreadThread { thread, marked: progress.marked(), ..UnreadThread::default() };
-                (progress, counts)
-            });
-            let at = reply_called_at(self.tables, self.user, &row);
-            if !progress.covers(row.index, at) {
-                counts.first = row.index;
-                if has_room {
-                    counts.unread = (counts.unread + 1).min(Unread::MAX_COUNT);
-                    counts.mentions = (counts.mentions + u64::from(mention)).min(Unread::MAX_COUNT);
-                    counted.push((UnreadMessage { index: row.index, thread: Some(thread), mention }, at));
-                }
-            }
-            true
-        });
-        conversation.threads =
-            threads.into_values().map(|(_, counts)| counts).filter(|counts| counts.unread > 0).collect();
-        counted
     }
 }

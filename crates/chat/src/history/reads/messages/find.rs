@@ -3,11 +3,11 @@
 use std::ops::RangeInclusive;
 
 use papo_protocol::log::{Entry, Index};
-use papo_protocol::operation::{ConversationRef, EVERYBODY, Mentions, Operation, SetControls};
+use papo_protocol::operation::{ConversationRef, Mentions, Operation, SetControls};
 use papo_protocol::query::Messages;
 use papo_protocol::{ConversationId, MessageLink, Timeline};
 
-use crate::history::reads::repliers::last_repliers;
+use crate::views::summary::{last_repliers, reply_count};
 use crate::views::{ALL, Call, List, Order, Row, RowKind, Tables, follows, present, was_accepted};
 
 /// The most events on each side of a page's starting point. One more is read, which shows that they do not all fit.
@@ -295,9 +295,9 @@ impl Finder<'_> {
 
     /// A text in a private channel has recorded only the mentions of those who could read it when the entry `written` came.
     fn newcomers(&self, message: Index, written: Index) -> Vec<(Index, Index)> {
-        let called = self.tables.all(List::Notified(message));
-        let mentioned = called.iter().filter_map(|row| Some((row.index, Call::of(row.value).named_at()?)));
-        mentioned.filter(|(user, at)| *user != EVERYBODY && *at > written).collect()
+        let named_at = |user| Some((user, Call::find(self.tables, message, user).named_at()?));
+        let called = self.tables.all(List::Newcomers(message));
+        called.iter().filter_map(|row| named_at(row.index)).filter(|(_, at)| *at > written).collect()
     }
 
     fn stored(&self, index: Index) -> Option<Stored> {
@@ -309,11 +309,8 @@ impl Finder<'_> {
         let is_text_lost = entry.payload.operation()?.text()?.as_str().is_none()
             && tables.get(List::Revisions, index) != Some(0)
             && was_accepted(tables, &entry);
-        let (mut replies, mut last_reply) = (0, None);
-        tables.scan(List::Thread(index), ALL, Order::Ascending, &mut |row| {
-            (replies, last_reply) = (replies + 1, Some(row.index));
-            true
-        });
+        let last_reply = tables.first(List::Thread(index), ALL, Order::Descending).map(|row| row.index);
+        let replies = last_reply.map_or(0, |_| reply_count(tables, index));
         let may_mention = entry.payload.operation()?.may_mention();
         Some(Stored {
             newcomers: if may_mention { self.newcomers(index, edit.unwrap_or(index)) } else { Vec::new() },
