@@ -63,6 +63,7 @@ impl ChatState {
         }
         self.retention.note(entry);
         let result = self.apply_unless_duplicate(entry);
+        channels::refresh_indexes(self);
         self.applied.index = entry.index;
         self.applied.lamport = entry.lamport;
         self.applied.digest = papo_protocol::digest::extend(

@@ -52,7 +52,7 @@
 //! | `operation`, `query`, `consequences`, `outcome` | what an operation or a read implements |
 //! | `ending`, `views` | what has ended, and the tables that are derived from the log |
 //! | `requests` | which requests were already carried out |
-//! | `names`, `name_search`, `erasable_text`, `shortlist` | containers |
+//! | `names`, `name_search`, `erasable_text`, `pairs`, `shortlist` | containers |
 //!
 //! No subject uses these, which stand after all of them:
 //!
@@ -100,6 +100,7 @@ mod names;
 pub mod operation;
 pub mod outbox;
 mod outcome;
+mod pairs;
 pub mod preferences;
 pub mod previews;
 pub mod programs;

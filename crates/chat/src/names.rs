@@ -1,4 +1,4 @@
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound;
 use std::sync::Arc;
 
@@ -16,8 +16,14 @@ pub(super) struct Names {
     /// for one spelling.
     #[serde(skip)]
     spellings: BTreeMap<Arc<str>, Index>,
-    /// The listed names, in the order in which they were listed.
-    listed: Vec<Index>,
+    /// The spellings that lead to an id but are not those of its own name, such as a channel's later names.
+    #[serde(skip)]
+    other_spellings: BTreeSet<(Index, Arc<str>)>,
+    /// The listed names, by their positions.
+    #[serde(skip)]
+    listed: BTreeMap<u32, Index>,
+    #[serde(skip)]
+    unlisted: BTreeSet<Index>,
     /// Only while a snapshot is read: to whom the key and the displayed spelling of a name lead, if not both to itself.
     redirected: BTreeMap<Index, [Option<Index>; 2]>,
 }
@@ -25,11 +31,10 @@ pub(super) struct Names {
 /// Leaves out the names themselves, which are erasable.
 impl Serialize for Names {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let owners =
-            |known: &KnownName| [&known.key, &known.display].map(|it| self.spellings.get(it).copied());
+        let owners = |known: &KnownName| known.spellings().map(|it| self.spellings.get(it).copied());
         let all = self.by_id.iter().map(|(id, known)| (*id, owners(known)));
         let redirected: BTreeMap<_, _> = all.filter(|(id, owners)| *owners != [Some(*id); 2]).collect();
-        (&self.by_id, &self.listed, redirected).serialize(serializer)
+        (&self.by_id, redirected).serialize(serializer)
     }
 }
 
@@ -40,49 +45,73 @@ struct KnownName {
     display: Arc<str>,
     #[serde(skip)]
     key: Arc<str>,
-    listed: bool,
+    /// If it is listed: a number that is higher for names that were listed later.
+    position: Option<u32>,
 }
 
 impl KnownName {
     fn new(name: &Text) -> Self {
         let Some(Name { display, key }) = Name::of_text(name) else {
             // A later entry deletes the account. Until that entry is applied, the user has no name.
-            return Self { display: Name::DELETED_USER.into(), key: "".into(), listed: false };
+            return Self { display: Name::DELETED_USER.into(), key: "".into(), position: None };
         };
         let display: Arc<str> = display.into();
         let key: Arc<str> = if *key == *display { Arc::clone(&display) } else { key.into() };
-        Self { display, key, listed: false }
+        Self { display, key, position: None }
+    }
+
+    fn spellings(&self) -> [&Arc<str>; 2] {
+        [&self.key, &self.display]
     }
 }
 
 impl Names {
     /// Records the name that the entry `id` introduces.
     pub(super) fn introduce(&mut self, id: Index, name: &Text) {
-        let known = KnownName::new(name);
-        for spelling in [&known.key, &known.display].into_iter().filter(|_| name.as_str().is_some()) {
-            self.spellings.entry(Arc::clone(spelling)).or_insert(id);
-        }
-        self.by_id.insert(id, known);
-    }
-
-    /// Reads the names that a snapshot lacks.
-    pub(super) fn load(&mut self, kind: NameKind, texts: &mut Texts<'_>) -> Option<()> {
-        for (id, known) in &mut self.by_id {
-            let name = texts.name(kind, *id)?;
-            *known = KnownName { listed: known.listed, ..KnownName::new(&name) };
-            let owners = self.redirected.remove(id).unwrap_or([Some(*id); 2]);
-            for (spelling, owner) in [&known.key, &known.display].into_iter().zip(owners) {
-                self.spellings
-                    .extend(owner.filter(|_| name.as_str().is_some()).map(|it| (Arc::clone(spelling), it)));
-            }
-        }
-        Some(())
+        self.introduce_alias(id, name, id);
     }
 
     /// Records the name that the entry `id` introduces as another name of `of`.
     pub(super) fn introduce_alias(&mut self, id: Index, name: &Text, of: Index) {
-        self.introduce(id, name);
-        self.spellings.values_mut().filter(|known| **known == id).for_each(|known| *known = of);
+        let known = KnownName::new(name);
+        let spellings = known.spellings().map(Arc::clone);
+        self.by_id.insert(id, known);
+        self.unlisted.insert(id);
+        for spelling in spellings.into_iter().filter(|_| name.as_str().is_some()) {
+            if !self.spellings.contains_key(&spelling) {
+                self.add_spelling(spelling, of);
+            }
+        }
+    }
+
+    fn add_spelling(&mut self, spelling: Arc<str>, id: Index) {
+        if !self.by_id.get(&id).is_some_and(|known| known.spellings().contains(&&spelling)) {
+            self.other_spellings.insert((id, Arc::clone(&spelling)));
+        }
+        self.spellings.insert(spelling, id);
+    }
+
+    /// Reads the names that a snapshot lacks.
+    pub(super) fn load(&mut self, kind: NameKind, texts: &mut Texts<'_>) -> Option<()> {
+        let mut redirected = Vec::new();
+        for (id, known) in &mut self.by_id {
+            let name = texts.name(kind, *id)?;
+            *known = KnownName { position: known.position, ..KnownName::new(&name) };
+            match known.position {
+                Some(position) => _ = self.listed.insert(position, *id),
+                None => _ = self.unlisted.insert(*id),
+            }
+            let owners = self.redirected.remove(id).unwrap_or([Some(*id); 2]);
+            for (spelling, owner) in known.spellings().into_iter().zip(owners) {
+                match owner.filter(|_| name.as_str().is_some()) {
+                    Some(owner) if owner == *id => _ = self.spellings.insert(Arc::clone(spelling), owner),
+                    Some(owner) => redirected.push((Arc::clone(spelling), owner)),
+                    None => {}
+                }
+            }
+        }
+        redirected.into_iter().for_each(|(spelling, owner)| self.add_spelling(spelling, owner));
+        Some(())
     }
 
     /// About how many bytes of memory they take.
@@ -92,9 +121,18 @@ impl Names {
 
     /// Frees a name. A later user of the name gets another id.
     pub(super) fn release_name(&mut self, id: Index) {
-        self.by_id.remove(&id);
-        self.spellings.retain(|_, of| *of != id);
-        self.listed.retain(|listed| *listed != id);
+        let Some(known) = self.by_id.remove(&id) else { return };
+        let of_id = (id, Arc::from(""))..(id + 1, Arc::from(""));
+        let others = self.other_spellings.extract_if(of_id, |_| true).map(|(_, spelling)| spelling);
+        for spelling in others.chain(known.spellings().map(Arc::clone)) {
+            if self.spellings.get(&spelling) == Some(&id) {
+                self.spellings.remove(&spelling);
+            }
+        }
+        match known.position {
+            Some(position) => _ = self.listed.remove(&position),
+            None => _ = self.unlisted.remove(&id),
+        }
     }
 
     /// Whether a name has this id.
@@ -109,18 +147,19 @@ impl Names {
 
     /// Removes the names introduced up to the entry `last`.
     pub(super) fn prune_up_to(&mut self, last: Index) {
-        if self.by_id.first_key_value().is_some_and(|(id, _)| *id <= last) {
-            self.by_id.retain(|id, _| *id > last);
-            self.spellings.retain(|_, id| *id > last);
+        while let Some((&id, _)) = self.by_id.first_key_value().filter(|(id, _)| **id <= last) {
+            self.release_name(id);
         }
     }
 
     /// Adds the name to the list that users see.
     pub(super) fn list(&mut self, id: Index) {
         if let Some(known) = self.by_id.get_mut(&id)
-            && !std::mem::replace(&mut known.listed, true)
+            && self.unlisted.remove(&id)
         {
-            self.listed.push(id);
+            let position = self.listed.last_key_value().map_or(0, |(last, _)| last + 1);
+            known.position = Some(position);
+            self.listed.insert(position, id);
         }
     }
 
@@ -136,7 +175,7 @@ impl Names {
     }
 
     pub(super) fn find_listed(&self, name: &Name) -> Option<Index> {
-        self.find(name).filter(|id| self.by_id[id].listed)
+        self.find(name).filter(|id| self.is_listed(*id))
     }
 
     /// The display name.
@@ -155,7 +194,7 @@ impl Names {
     }
 
     pub(super) fn is_listed(&self, id: Index) -> bool {
-        self.by_id.get(&id).is_some_and(|known| known.listed)
+        self.by_id.get(&id).is_some_and(|known| known.position.is_some())
     }
 
     /// Returns `refusal` if the name is not listed.
@@ -165,22 +204,32 @@ impl Names {
 
     /// The ids of all listed names, in the order in which they were listed.
     pub(super) fn listed(&self) -> impl Iterator<Item = Index> {
-        self.listed.iter().copied()
+        self.listed.values().copied()
+    }
+
+    /// The same for only these ids, each once.
+    pub(super) fn listed_among(&self, ids: impl IntoIterator<Item = Index>) -> Vec<Index> {
+        let positioned = ids.into_iter().filter_map(|id| Some((self.by_id.get(&id)?.position?, id)));
+        positioned.collect::<BTreeMap<_, _>>().into_values().collect()
+    }
+
+    pub(super) fn unlisted(&self) -> impl Iterator<Item = Index> {
+        self.unlisted.iter().copied()
     }
 
     /// The ids above `id` of all listed names, ascending.
     pub(super) fn listed_after(&self, id: Index) -> impl Iterator<Item = Index> {
         let later = self.by_id.range((Bound::Excluded(id), Bound::Unbounded));
-        later.filter(|(_, known)| known.listed).map(|(id, _)| *id)
+        later.filter(|(_, known)| known.position.is_some()).map(|(id, _)| *id)
     }
 
     /// The highest id below `id` of a listed name.
     pub(super) fn listed_before(&self, id: Index) -> Option<Index> {
-        self.by_id.range(..id).rfind(|(_, known)| known.listed).map(|(id, _)| *id)
+        self.by_id.range(..id).rfind(|(_, known)| known.position.is_some()).map(|(id, _)| *id)
     }
 
     /// The display names of all listed names, in the order in which they were listed.
     pub(super) fn iter(&self) -> impl ExactSizeIterator<Item = &str> + DoubleEndedIterator {
-        self.listed.iter().map(|id| self.display(*id))
+        self.listed.values().map(|id| self.display(*id))
     }
 }

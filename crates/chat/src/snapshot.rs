@@ -7,7 +7,7 @@ use std::sync::Arc;
 use papo_protocol::log::{Entry, Index};
 
 use crate::erasable_text::Texts;
-use crate::{ChatState, RequestBlock};
+use crate::{ChatState, RequestBlock, channels};
 
 /// Reads what a snapshot refers to.
 pub trait SnapshotSource {
@@ -29,6 +29,7 @@ impl ChatState {
         let texts = &mut Texts { source, last: None };
         self.accounts.load(texts)?;
         self.channels.load(texts)?;
+        channels::build_indexes(self);
         self.programs.load(texts)?;
         self.files.load(texts)?;
         self.preferences.load(texts)?;

@@ -100,6 +100,11 @@ impl NameQuery {
         }
     }
 
+    /// The most typos that [`near_fit`](Self::near_fit) forgives in this query.
+    pub fn most_typos(&self) -> usize {
+        if self.words.len() > 1 || self.folded.chars().count() >= TWO_TYPOS { 2 } else { 1 }
+    }
+
     /// The items whose [folded](fold) name fits at the beginnings of its words, the best first.
     pub fn completions<T>(&self, named: impl IntoIterator<Item = (T, String)>) -> Vec<T> {
         let fits = named.into_iter().filter_map(|(item, name)| Some((self.fit(&name)?, item)));

@@ -33,9 +33,26 @@ impl Accounts {
         }
     }
 
+    /// The bots that the user owns, the oldest first.
+    pub(crate) fn bots_of(&self, owner: Index) -> impl Iterator<Item = Index> {
+        self.indexes.bots_by_owner.of(owner)
+    }
+
+    /// `None` makes the account no bot's. The caller reindexes it.
+    pub(super) fn set_bot(&mut self, user: Index, bot: Option<Bot>) {
+        if let Some(Bot::Program { owner }) = self.bots.remove(&user) {
+            self.indexes.bots_by_owner.remove(owner, user);
+        }
+        if let Some(Bot::Program { owner }) = bot {
+            self.indexes.bots_by_owner.insert(owner, user);
+        }
+        self.bots.extend(bot.map(|bot| (user, bot)));
+    }
+
     pub(crate) fn turn_hook_into_person(&mut self, user: Index) {
-        self.bots.remove(&user);
+        self.set_bot(user, None);
         self.named_by_hooks.insert(user);
+        self.reindex(user);
     }
 
     /// Whether a person has taken this account's name from a hook, even if they are deleted now.

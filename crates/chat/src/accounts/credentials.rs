@@ -192,6 +192,7 @@ impl Accounts {
     pub(crate) fn remove_password(&mut self, user: Index) {
         if let Some(Account { state: state @ AccountState::Password(_), .. }) = self.by_user.get_mut(&user) {
             *state = AccountState::Passwordless;
+            self.reindex(user);
         }
     }
 

@@ -265,6 +265,11 @@ impl Accounts {
         self.unclaimed.contains(&user)
     }
 
+    /// All such users, the oldest first.
+    pub(crate) fn unclaimed(&self) -> Vec<Index> {
+        self.names.listed_among(self.unclaimed.iter().copied())
+    }
+
     pub(crate) fn note_imported_user(&mut self, user: Index) {
         self.unclaimed.insert(user);
     }

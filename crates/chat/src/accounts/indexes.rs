@@ -10,11 +10,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use papo_protocol::Trace;
 use papo_protocol::accounts::directory::fold_user_name;
 use papo_protocol::log::Index;
+use papo_protocol::query::AccountKind;
 
 use super::Accounts;
-use super::credentials::AccountState;
 use super::directory::PersonId;
 use super::spellings::Spellings;
+use crate::pairs::{Pairs, set_membership};
 use crate::shortlist::Shortlist;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -23,6 +24,13 @@ pub(crate) struct Indexes {
     pub(crate) shortlist: Shortlist,
     pub(crate) spellings: Spellings,
     pub(super) admins: BTreeSet<Index>,
+    /// The listed accounts that have a password.
+    pub(crate) with_password: BTreeSet<Index>,
+    pub(super) bots_by_owner: Pairs,
+    /// The channels decide who is a guest, and report it here.
+    guests: BTreeSet<Index>,
+    /// The accounts that may have become active, or ceased to be. The channels take them, so it is empty between entries.
+    changed: BTreeSet<Index>,
     pub(super) person_ids: BTreeMap<Index, PersonId>,
     /// The people whom a directory sees, the oldest first. A directory pages through them by their positions.
     pub(crate) directory: Vec<(PersonId, Index)>,
@@ -31,21 +39,45 @@ pub(crate) struct Indexes {
 impl Accounts {
     pub(super) fn build_indexes(&mut self) {
         let person_ids = self.directory.people.iter().map(|(id, user)| (*user, *id)).collect();
-        self.indexes = Indexes { person_ids, ..Indexes::default() };
+        let guests = std::mem::take(&mut self.indexes.guests);
+        self.indexes = Indexes { person_ids, guests, ..Indexes::default() };
+        for bot in self.bots().collect::<Vec<_>>() {
+            if let Some(owner) = self.owner_of_bot(bot) {
+                self.indexes.bots_by_owner.insert(owner, bot);
+            }
+        }
         let users: BTreeSet<_> = self.by_user.keys().copied().chain(self.names.listed()).collect();
         for user in users {
             self.reindex(user);
+            self.note_if_numbered(user);
         }
+        self.indexes.changed.clear();
     }
 
-    /// Call it after changing an account's state, role, listing, address, traces or entry in the directory.
+    pub(crate) fn index_guest(&mut self, user: Index, is_guest: bool) {
+        set_membership(&mut self.indexes.guests, user, is_guest);
+        self.indexes.changed.insert(user);
+        self.reindex_spelling(user);
+    }
+
+    /// The accounts that may have become active or a guest since the last call, or ceased to be. A bot depends on its owner.
+    pub(crate) fn take_changed(&mut self) -> BTreeSet<Index> {
+        let changed = std::mem::take(&mut self.indexes.changed);
+        changed.into_iter().flat_map(|user| self.bots_of(user).chain([user])).collect()
+    }
+
+    /// Call it after changing an account's state, kind, role, listing, address, traces or entry in the directory.
     pub(super) fn reindex(&mut self, user: Index) {
         self.reindex_texts(user);
         self.reindex_spelling(user);
-        if self.is_admin(user) {
-            self.indexes.admins.insert(user);
-        } else {
-            self.indexes.admins.remove(&user);
+        let has_password = self.names.is_listed(user) && self.password(user).is_some();
+        set_membership(&mut self.indexes.with_password, user, has_password);
+        let (had_admin, is_admin) = (self.has_admin(), self.is_admin(user));
+        set_membership(&mut self.indexes.admins, user, is_admin);
+        self.indexes.changed.insert(user);
+        // Administrators inherit bots.
+        if self.has_admin() != had_admin {
+            self.indexes.changed.extend(self.bots.keys());
         }
         let Some(&id) = self.indexes.person_ids.get(&user) else { return };
         match (self.indexes.directory.binary_search(&(id, user)), self.is_in_directory(user)) {
@@ -60,8 +92,17 @@ impl Accounts {
         if !self.names.is_listed(user) {
             return self.indexes.spellings.remove(user);
         }
-        let is_deactivated = self.state(user) == Some(&AccountState::Expelled);
-        self.indexes.spellings.set(user, self.names.display(user), self.profiles.name(user), is_deactivated);
+        let kind = if self.is_removed(user) {
+            AccountKind::Deactivated
+        } else if self.is_bot(user) {
+            AccountKind::Bot
+        } else if self.indexes.guests.contains(&user) {
+            AccountKind::Guest
+        } else {
+            AccountKind::Person
+        };
+        let (account, address) = (self.names.display(user), self.directory.email(user));
+        self.indexes.spellings.set(user, kind, account, self.profiles.name(user), address);
     }
 
     fn reindex_texts(&mut self, user: Index) {

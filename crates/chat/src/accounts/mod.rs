@@ -138,8 +138,10 @@ impl Accounts {
             _ if bot != Some(Bot::Hook) && self.is_hook(user) => return Err(Refusal::UserExists),
             _ => {}
         }
+        if bot.is_some() {
+            self.set_bot(user, bot);
+        }
         self.set_state(user, AccountState::Passwordless, context.index);
-        self.bots.extend(bot.map(|bot| (user, bot)));
         Ok(user)
     }
 
@@ -179,6 +181,7 @@ pub(crate) fn list_user(chat: &mut ChatState, user: Index) {
         chat.accounts.recent_people = RecentPeople::after(chat.last_applied() + 1);
     }
     chat.accounts.names.list(user);
+    chat.accounts.note_numbered_namesakes(user);
     chat.accounts.reindex(user);
 }
 
@@ -190,7 +193,7 @@ fn forget_user_in_accounts(chat: &mut ChatState, user: Index, index: Index) {
     chat.accounts.listings.remove(user);
     chat.accounts.twins.remove(user);
     chat.accounts.notices.remove(&user);
-    chat.accounts.bots.remove(&user);
+    chat.accounts.set_bot(user, None);
     chat.accounts.unclaimed.remove(&user);
     chat.accounts.set_state(user, AccountState::Deleted, index);
     chat.accounts.names.release_name(user);

@@ -8,7 +8,6 @@ use papo_protocol::operation::Field;
 use serde::{Deserialize, Serialize};
 
 use super::Accounts;
-use super::bots::Bot;
 use crate::ChatState;
 use crate::views::Change;
 
@@ -85,10 +84,9 @@ impl Accounts {
                     names.filter(|(kind, _)| *kind == NameKind::User).map(|(_, name)| name.id(entry.index));
                 named.chain([entry.author.id(entry.index)]).collect()
             }
-            Some(Operation::DeleteAccount(_)) => {
-                let is_orphan =
-                    |bot: &Bot| matches!(bot, Bot::Program { owner } if self.names.is_deleted(*owner));
-                self.bots.iter().filter(|(_, bot)| is_orphan(bot)).map(|(user, _)| *user).collect()
+            Some(Operation::DeleteAccount(request)) => {
+                let owner = request.user.as_ref().unwrap_or(&entry.author);
+                self.bots_of(owner.id(entry.index)).collect()
             }
             _ => BTreeSet::new(),
         }

@@ -1,13 +1,15 @@
 //! The names of all listed accounts, in the forms in which people search for them and confuse them.
 
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 use std::fmt;
 
-use papo_protocol::log::Index;
-use papo_protocol::name_search::fold;
+use papo_protocol::log::{Index, Name};
+use papo_protocol::query::AccountKind;
 use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::is_combining_mark;
 
+use super::Accounts;
+use crate::name_search::{Catalog, Listing};
 use crate::shortlist::Shortlist;
 
 /// Latin letters, each with the digits and the Greek and Cyrillic letters that look like it in either case.
@@ -39,61 +41,37 @@ const FILLERS: [char; 4] = ['\u{115f}', '\u{1160}', '\u{3164}', '\u{ffa0}'];
 /// The names are erasable. So a snapshot leaves this out, and applying an entry must not read it.
 #[derive(Clone, Default)]
 pub(crate) struct Spellings {
-    by_user: BTreeMap<Index, Spelling>,
+    pub(crate) catalog: Catalog<AccountKind>,
     pub(crate) skeletons: Shortlist,
-}
-
-/// What a search needs of an account, so that it looks nothing up for those that it passes over.
-#[derive(Clone, PartialEq, Eq)]
-pub(crate) struct Spelling {
-    account: Box<str>,
-    display_name: Option<Box<str>>,
-    pub(crate) is_deactivated: bool,
-}
-
-impl Spelling {
-    /// The folded name by which the account is shown.
-    pub(crate) fn shown(&self) -> &str {
-        self.display_name.as_deref().unwrap_or(&self.account)
-    }
-
-    /// The folded name of the account, and its display name.
-    pub(crate) fn names(&self) -> impl Iterator<Item = &str> {
-        [&self.account].into_iter().chain(&self.display_name).map(|name| &**name)
-    }
+    /// The accounts whose name is that of another one with a number, or was so.
+    pub(crate) numbered: BTreeSet<Index>,
 }
 
 impl Spellings {
     pub(super) fn set(
         &mut self,
         user: Index,
+        kind: AccountKind,
         account: &str,
         display_name: Option<&str>,
-        is_deactivated: bool,
+        address: Option<&str>,
     ) {
         let skeletons: Vec<_> = [account].into_iter().chain(display_name).map(skeleton).collect();
         self.skeletons.set(user, skeletons.iter().map(String::as_str));
-        let account = fold(account).into();
-        let display_name = display_name.map(|name| fold(name).into());
-        self.by_user.insert(user, Spelling { account, display_name, is_deactivated });
+        self.catalog.insert(Listing::new(user, kind, account, display_name), address);
     }
 
     pub(super) fn remove(&mut self, user: Index) {
-        self.by_user.remove(&user);
+        self.catalog.remove(user);
         self.skeletons.remove(user);
-    }
-
-    pub(crate) fn all(&self) -> impl ExactSizeIterator<Item = (Index, &Spelling)> {
-        self.by_user.iter().map(|(user, spelling)| (*user, spelling))
-    }
-
-    pub(crate) fn of(&self, user: Index) -> Option<(Index, &Spelling)> {
-        Some((user, self.by_user.get(&user)?))
+        self.numbered.remove(&user);
     }
 
     #[cfg(test)]
     pub(super) fn has_same_names(&self, other: &Self) -> bool {
-        self.by_user == other.by_user && self.skeletons.has_same_hashes(&other.skeletons)
+        self.catalog.has_same_names(&other.catalog)
+            && self.numbered.is_superset(&other.numbered)
+            && self.skeletons.has_same_hashes(&other.skeletons)
     }
 }
 
@@ -109,6 +87,36 @@ impl Eq for Spellings {}
 impl fmt::Debug for Spellings {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("Spellings")
+    }
+}
+
+impl Accounts {
+    /// For `eva2` and `eva-2`, this is `eva`.
+    pub(crate) fn unnumbered_namesake(&self, user: Index) -> Option<Index> {
+        let Name { display, key } = self.names.name(user);
+        let stem = display.trim_end_matches(|it: char| it.is_ascii_digit()).trim_end_matches('-');
+        // A key may spell a digit as the letter that it looks like.
+        let key = key.get(..key.len().checked_sub(display.len() - stem.len())?)?;
+        let namesake = self.names.find_listed(&Name { display: stem.to_owned(), key: key.to_owned() })?;
+        (namesake != user).then_some(namesake)
+    }
+
+    pub(super) fn note_if_numbered(&mut self, user: Index) {
+        if self.names.is_listed(user) && self.unnumbered_namesake(user).is_some() {
+            self.indexes.spellings.numbered.insert(user);
+        }
+    }
+
+    /// Call it when a name is listed. `eva2` may have come before `eva`.
+    pub(super) fn note_numbered_namesakes(&mut self, user: Index) {
+        let Name { display, key } = self.names.name(user);
+        let mut namesakes = BTreeSet::from([user]);
+        for stem in BTreeSet::from([display, key]) {
+            for next in ('0'..='9').chain(['-']) {
+                namesakes.extend(self.names.beginning_with(&format!("{stem}{next}")));
+            }
+        }
+        namesakes.into_iter().for_each(|user| self.note_if_numbered(user));
     }
 }
 

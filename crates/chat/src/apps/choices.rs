@@ -13,21 +13,27 @@ const MAX_CHOICES: usize = 10_000;
 
 /// The entry and the position of each choice, by person and menu.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Choices(BTreeMap<(Index, u64), (Index, usize)>);
+pub(super) struct Choices {
+    by_menu: BTreeMap<(Index, u64), (Index, usize)>,
+    by_entry: BTreeMap<Index, (Index, u64)>,
+}
 
 impl Choices {
     pub(super) fn remember(&mut self, user: Index, entry: Index, choice: MenuChoice) {
-        self.0.insert((user, choice.menu), (entry, choice.position));
-        if self.0.len() > MAX_CHOICES
-            && let Some((&oldest, _)) = self.0.iter().min_by_key(|(_, (entry, _))| entry)
+        if let Some((replaced, _)) = self.by_menu.insert((user, choice.menu), (entry, choice.position)) {
+            self.by_entry.remove(&replaced);
+        }
+        self.by_entry.insert(entry, (user, choice.menu));
+        if self.by_entry.len() > MAX_CHOICES
+            && let Some((_, oldest)) = self.by_entry.pop_first()
         {
-            self.0.remove(&oldest);
+            self.by_menu.remove(&oldest);
         }
     }
 
     /// Returns a menu with only the option that the person has chosen, or else its initial one, if any.
     pub(super) fn as_chosen(&self, user: Index, message: u64, menu: &Control) -> Control {
-        let chosen = self.0.get(&(user, fingerprint(&(message, menu)))).map(|(_, position)| *position);
+        let chosen = self.by_menu.get(&(user, fingerprint(&(message, menu)))).map(|(_, position)| *position);
         let position = chosen.or_else(|| position_of(menu, menu.value.as_ref()?));
         let option = position.and_then(|position| menu.options.get(position));
         Control { options: option.into_iter().cloned().collect(), ..menu.clone() }

@@ -175,8 +175,7 @@ impl Apps {
     /// The write that ends the interactions, answers and modals whose time is over, if there are any.
     pub fn overdue_interactions(&self, now: WallTime) -> Option<ExpireInteractions> {
         let overdue = self.interactions.waiting.iter().take_while(|(_, it)| it.is_overdue(now));
-        let has_others = self.answers.values().any(|answer| answer.until <= now)
-            || self.views.modals().any(|view| view.is_overdue(now));
+        let has_others = self.answers.overdue(now).chain(self.views.overdue_modals(now)).next().is_some();
         let upto = overdue.last().map(|(entry, _)| *entry).or(has_others.then_some(0))?;
         Some(ExpireInteractions { upto })
     }

@@ -105,7 +105,7 @@ fn listeners_in(chat: &ChatState, conversation: ConversationId) -> Vec<Index> {
     let listens = |user: &Index| listeners.contains_key(user);
     match conversation {
         ConversationId::User(user) => [user].into_iter().filter(listens).collect(),
-        ConversationId::Channel(channel) if chat.channels.members(channel).nth(listeners.len()).is_none() => {
+        ConversationId::Channel(channel) if chat.channels.memberships.count(channel) <= listeners.len() => {
             chat.channels.members(channel).filter(listens).collect()
         }
         ConversationId::Channel(channel) => {

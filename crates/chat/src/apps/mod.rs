@@ -30,7 +30,6 @@ use papo_protocol::log::{Entry, Index};
 use papo_protocol::{ConversationId, Refusal};
 use serde::{Deserialize, Serialize};
 
-use self::answers::KeptAnswer;
 use self::choices::Choices;
 use self::commands::Command;
 use self::ids::Ids;
@@ -69,8 +68,7 @@ pub struct Apps {
     retries: BTreeMap<Index, Retries>,
     ids: Ids,
     views: OpenViews,
-    /// By the interactions that they answer.
-    answers: BTreeMap<Index, KeptAnswer>,
+    answers: Answers,
     choices: Choices,
     stream_writers: streams::Writers,
     settings: BTreeMap<Index, BotSettings>,
@@ -119,7 +117,7 @@ pub(crate) fn note_in_apps(
 
 /// The original of a restored chat has delivered its backlog, or still does. Its modals may have been submitted.
 pub(crate) fn skip_all_backlogs(chat: &mut ChatState, index: Index) {
-    close_modals(chat, |_| true);
+    close_all_modals(chat);
     for bot in chat.accounts.bots().collect::<Vec<_>>() {
         skip_backlog(chat, bot, index);
     }
@@ -138,7 +136,7 @@ pub(crate) fn end_in_apps(chat: &mut ChatState, ending: Ending) {
             chat.apps.address_readers.remove(&user);
         }
         Ending::AccountDeactivated(user) => {
-            close_modals(chat, |view| view.bot == user || view.user == user);
+            close_modals_of(chat, user);
             announce_app(chat, user);
         }
         Ending::ChannelDeleted(channel) => expire_interactions(chat, |interaction| {

@@ -3,7 +3,7 @@
 //! A view's content is an entry of the log, which is erased when the view is replaced or closed. So the log orders updates and
 //! submissions, and a client that has missed a signal only needs to read again.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use papo_protocol::Refusal;
@@ -12,6 +12,7 @@ use papo_protocol::log::{ErasableData, Index};
 use serde::{Deserialize, Serialize};
 
 use super::Apps;
+use crate::pairs::Pairs;
 use crate::views::Change;
 use crate::{ChatState, apps};
 
@@ -62,15 +63,18 @@ pub(super) struct OpenViews {
     homes: BTreeMap<Index, View>,
     /// By bot and person.
     home_ids: BTreeMap<(Index, Index), Index>,
+    /// Each view is found by its bot, and by its person.
+    homes_by_account: Pairs,
+    modals_by_account: Pairs,
+    modals_by_root: Pairs,
+    modals_by_time: BTreeSet<(WallTime, Index)>,
+    /// By bot and the fingerprint of an `external_id`.
+    external_ids: BTreeMap<(Index, u64), Index>,
 }
 
 impl View {
     pub(super) const fn is_home(&self) -> bool {
         self.stack.trigger.is_none()
-    }
-
-    pub(super) fn is_overdue(&self, now: WallTime) -> bool {
-        self.content.time.plus(LIFETIME) <= now
     }
 
     pub(super) const fn change(&self) -> Change {
@@ -89,18 +93,24 @@ impl OpenViews {
         self.modals.get(&id).or_else(|| self.homes.get(&id))
     }
 
+    /// For changing its submission or its problem, by which no view is found.
     pub(super) fn get_mut(&mut self, id: Index) -> Option<&mut View> {
         self.modals.get_mut(&id).or_else(|| self.homes.get_mut(&id))
     }
 
-    /// The oldest comes first.
-    pub(super) fn modals(&self) -> impl DoubleEndedIterator<Item = &View> {
-        self.modals.values()
+    /// The modals that a bot shows, or that a person is shown. The oldest comes first.
+    pub(super) fn modals_of(&self, account: Index) -> impl DoubleEndedIterator<Item = &View> {
+        self.modals_by_account.of(account).filter_map(|id| self.modals.get(&id))
+    }
+
+    /// The ids of the modals whose time is over.
+    pub(super) fn overdue_modals(&self, now: WallTime) -> impl Iterator<Item = Index> {
+        self.modals_by_time.iter().take_while(move |(time, _)| time.plus(LIFETIME) <= now).map(|(_, id)| *id)
     }
 
     /// The modals of a stack, from its root upwards.
     pub(super) fn of_stack(&self, stack: Stack) -> impl DoubleEndedIterator<Item = &View> {
-        self.modals().filter(move |view| view.stack == stack)
+        self.modals_by_root.of(stack.root).filter_map(|id| self.modals.get(&id))
     }
 
     pub(super) fn home(&self, bot: Index, user: Index) -> Option<&View> {
@@ -108,9 +118,45 @@ impl OpenViews {
     }
 
     pub(super) fn find_external(&self, bot: Index, external: u64) -> Option<&View> {
-        self.modals()
-            .chain(self.homes.values())
-            .find(|view| view.bot == bot && view.content.external == Some(external))
+        self.get(*self.external_ids.get(&(bot, external))?)
+    }
+
+    /// Returns the view that it replaces.
+    fn insert(&mut self, view: View) -> Option<View> {
+        let View { id, bot, user, .. } = view;
+        let replaced = self.remove(id);
+        self.external_ids.extend(view.content.external.map(|external| ((bot, external), id)));
+        let by_account =
+            if view.is_home() { &mut self.homes_by_account } else { &mut self.modals_by_account };
+        by_account.insert(bot, id);
+        by_account.insert(user, id);
+        if view.is_home() {
+            self.home_ids.insert((bot, user), id);
+            self.homes.insert(id, view);
+        } else {
+            self.modals_by_root.insert(view.stack.root, id);
+            self.modals_by_time.insert((view.content.time, id));
+            self.modals.insert(id, view);
+        }
+        replaced
+    }
+
+    fn remove(&mut self, id: Index) -> Option<View> {
+        let view = self.modals.remove(&id).or_else(|| self.homes.remove(&id))?;
+        if let Some(external) = view.content.external {
+            self.external_ids.remove(&(view.bot, external));
+        }
+        let by_account =
+            if view.is_home() { &mut self.homes_by_account } else { &mut self.modals_by_account };
+        by_account.remove(view.bot, id);
+        by_account.remove(view.user, id);
+        if view.is_home() {
+            self.home_ids.remove(&(view.bot, view.user));
+        } else {
+            self.modals_by_root.remove(view.stack.root, id);
+            self.modals_by_time.remove(&(view.content.time, id));
+        }
+        Some(view)
     }
 }
 
@@ -126,15 +172,12 @@ pub(super) fn put_view(chat: &mut ChatState, view: View) -> Result<(), Refusal> 
     }
     chat.changes.push(view.change());
     let user = view.user;
-    let replaced = if view.is_home() {
-        views.home_ids.insert((view.bot, user), view.id);
-        views.homes.insert(view.id, view)
-    } else {
-        views.modals.insert(view.id, view)
-    };
+    let replaced = views.insert(view);
     chat.erasures.extend(replaced.map(|earlier| ErasableData::Text(earlier.content.entry)));
-    let surplus =
-        views.modals().filter(|view| view.user == user && view.id == view.stack.root).nth_back(MAX_STACKS);
+    let surplus = views
+        .modals_of(user)
+        .filter(|view| view.user == user && view.id == view.stack.root)
+        .nth_back(MAX_STACKS);
     if let Some(root) = surplus.map(|view| view.id) {
         close_modal(chat, root);
     }
@@ -144,33 +187,43 @@ pub(super) fn put_view(chat: &mut ChatState, view: View) -> Result<(), Refusal> 
 /// Closes a modal, and those that lie on it.
 pub(super) fn close_modal(chat: &mut ChatState, id: Index) {
     let Some(stack) = chat.apps.views.get(id).map(|view| view.stack) else { return };
-    let closed: Vec<_> = chat.apps.views.modals.extract_if(id.., |_, view| view.stack == stack).collect();
-    for (_, view) in closed {
-        erase_view(chat, &view);
+    let closed = chat.apps.views.of_stack(stack).map(|view| view.id).filter(|above| *above >= id);
+    for id in closed.collect::<Vec<_>>() {
+        erase_view(chat, id);
     }
 }
 
-pub(super) fn close_modals(chat: &mut ChatState, is_meant: impl Fn(&View) -> bool) {
-    let meant: Vec<_> = chat.apps.views.modals().filter(|view| is_meant(view)).map(|view| view.id).collect();
-    for id in meant {
+fn close_modals(chat: &mut ChatState, ids: BTreeSet<Index>) {
+    for id in ids {
         close_modal(chat, id);
     }
 }
 
-/// Removes what a bot shows, or what a person is shown.
+pub(super) fn close_all_modals(chat: &mut ChatState) {
+    close_modals(chat, chat.apps.views.modals.keys().copied().collect());
+}
+
+pub(super) fn close_overdue_modals(chat: &mut ChatState, now: WallTime) {
+    close_modals(chat, chat.apps.views.overdue_modals(now).collect());
+}
+
+/// Closes the modals that a bot shows, or that a person is shown.
+pub(super) fn close_modals_of(chat: &mut ChatState, account: Index) {
+    close_modals(chat, chat.apps.views.modals_by_account.of(account).collect());
+}
+
+/// The same for Home tabs too.
 pub(super) fn remove_views_of(chat: &mut ChatState, account: Index) {
-    let is_meant = |view: &View| view.bot == account || view.user == account;
-    close_modals(chat, is_meant);
-    let removed: Vec<_> = chat.apps.views.homes.extract_if(.., |_, view| is_meant(view)).collect();
-    for (_, home) in removed {
-        chat.apps.views.home_ids.remove(&(home.bot, home.user));
-        erase_view(chat, &home);
+    close_modals_of(chat, account);
+    for id in chat.apps.views.homes_by_account.take(account) {
+        erase_view(chat, id);
     }
 }
 
-fn erase_view(chat: &mut ChatState, view: &View) {
+fn erase_view(chat: &mut ChatState, id: Index) {
+    let Some(view) = chat.apps.views.remove(id) else { return };
     chat.erasures.push(ErasableData::Text(view.content.entry));
-    apps::erase_answers(chat, |answer| answer.view == Some(view.id));
+    apps::erase_answers_in(chat, id);
     chat.note(view.change());
 }
 

@@ -57,7 +57,9 @@ pub(super) fn forget_channel_in_channels(chat: &mut ChatState, channel: Index, i
     for name in chat.channels.names_of_channel(channel) {
         chat.channels.names.release_name(name);
     }
+    chat.channels.set_owner(channel, 0);
     chat.channels.access.remove(&channel);
+    chat.channels.indexes.note_settings(channel);
     chat.channels.members_changed_at.remove(&channel);
     chat.channels.subjects.remove(&channel);
     chat.channels.subject_changed_at.remove(&channel);

@@ -35,6 +35,11 @@ impl Channels {
         !self.is_guest(user) || user == other || self.channels_of(user).any(|id| self.is_member(other, id))
     }
 
+    /// Everybody whom a guest [may see](Self::may_see). Some come twice.
+    pub(crate) fn seen_by_guest(&self, guest: Index) -> impl Iterator<Item = Index> {
+        self.channels_of(guest).flat_map(|channel| self.members(channel)).chain([guest])
+    }
+
     /// Whether `user` is a guest who may have seen other people at that entry.
     pub(crate) fn sees_others_since(&self, user: Index, entry: Index) -> bool {
         let Some(guest) = self.guests.get(&user) else { return false };
@@ -69,9 +74,10 @@ impl Channels {
         self.guests.get(&user).map_or(&self.deletions, |guest| &guest.losses)
     }
 
-    pub(super) fn remove_guest(&mut self, user: Index) -> Option<Guest> {
-        self.guest_ends.retain(|(_, guest)| *guest != user);
-        self.guests.remove(&user)
+    pub(super) fn remove_guest_end(&mut self, user: Index) {
+        if let Some(until) = self.guest_until(user) {
+            self.guest_ends.remove(&(until, user));
+        }
     }
 
     pub(crate) fn guest_until(&self, user: Index) -> Option<WallTime> {
@@ -93,7 +99,7 @@ pub(crate) fn visible_users(chat: &ChatState, user: Option<Index>, after: Index,
     let members = chat
         .channels
         .channels_of(guest)
-        .flat_map(|id| chat.channels.members(id).filter(is_wanted).take(count));
+        .flat_map(|id| chat.channels.memberships.members_after(id, after).filter(is_wanted).take(count));
     let all: BTreeSet<_> = members.chain(Some(guest).filter(is_wanted)).collect();
     all.into_iter().take(count).collect()
 }
@@ -116,8 +122,14 @@ pub(crate) fn make_guest(chat: &mut ChatState, user: Index, until: Option<WallTi
     note_loss(chat, user, index);
 }
 
+pub(super) fn remove_guest(chat: &mut ChatState, user: Index) -> Option<Guest> {
+    chat.channels.remove_guest_end(user);
+    chat.accounts.index_guest(user, false);
+    chat.channels.guests.remove(&user)
+}
+
 pub(crate) fn make_member(chat: &mut ChatState, user: Index) {
-    if chat.channels.remove_guest(user).is_some() {
+    if remove_guest(chat, user).is_some() {
         channels::pass_on_all(chat);
         chat.note(Change::Person { user });
     }
@@ -138,8 +150,9 @@ pub(crate) fn end_date(
 }
 
 pub(crate) fn set_guest_until(chat: &mut ChatState, user: Index, until: Option<WallTime>) {
-    let guest = Guest { until, ..chat.channels.remove_guest(user).unwrap_or_default() };
-    chat.channels.guests.insert(user, guest);
+    chat.channels.remove_guest_end(user);
+    chat.channels.guests.entry(user).or_default().until = until;
+    chat.accounts.index_guest(user, true);
     chat.channels
         .guest_ends
         .extend(until.filter(|_| !chat.accounts.is_removed(user)).map(|until| (until, user)));

@@ -9,10 +9,12 @@ use super::Channels;
 impl Channels {
     pub(crate) fn add_hook(&mut self, channel: Index, user: Index, token: u64) {
         self.hooks.insert((channel, user, token));
+        self.hooks_by_account.insert((user, channel, token));
     }
 
     pub(crate) fn remove_hook(&mut self, channel: Index, user: Index, token: u64) {
         self.hooks.remove(&(channel, user, token));
+        self.hooks_by_account.remove(&(user, channel, token));
     }
 
     pub(crate) fn has_hook(&self, channel: Index, user: Index) -> bool {
@@ -25,8 +27,17 @@ impl Channels {
         readable.map(|(_, account, _)| *account).collect()
     }
 
+    /// The ids of the tokens of a channel's hooks.
+    pub(crate) fn hook_ids(&self, channel: Index) -> impl Iterator<Item = u64> {
+        self.hooks.range((channel, 0, 0)..=(channel, Index::MAX, u64::MAX)).map(|(.., token)| *token)
+    }
+
+    pub(crate) fn all_hook_ids(&self) -> impl Iterator<Item = u64> {
+        self.hooks.iter().map(|(.., token)| *token)
+    }
+
     /// Whether a hook of any channel posts under this account.
     pub(crate) fn has_any_hook(&self, user: Index) -> bool {
-        self.hooks.iter().any(|(_, of, _)| *of == user)
+        self.hooks_by_account.range((user, 0, 0)..=(user, Index::MAX, u64::MAX)).next().is_some()
     }
 }

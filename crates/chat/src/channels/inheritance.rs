@@ -16,6 +16,8 @@
 //!
 //! What nobody can inherit from a deactivated person is kept, because that person may be reactivated.
 
+use std::collections::BTreeSet;
+
 use papo_protocol::ConversationId;
 use papo_protocol::accounts::roles::OPERATOR;
 use papo_protocol::log::Index;
@@ -87,22 +89,37 @@ pub(crate) fn owner_after(chat: &ChatState, user: Index, channel: Index) -> Opti
     }
 }
 
+/// The channels that the user [owns](owner_of), oldest first.
+pub(crate) fn owned_by(chat: &ChatState, user: Index) -> impl Iterator<Item = Index> {
+    // An heir is a member.
+    let candidates: BTreeSet<_> =
+        chat.channels.indexes.by_owner.of(user).chain(chat.channels.channels_of(user)).collect();
+    let existing = candidates.into_iter().filter(|channel| chat.channels.names.is_listed(*channel));
+    existing.filter(move |channel| owner_of(chat, *channel) == Some(user))
+}
+
+/// Whether a private channel has no active owner, but a member who could be that.
+pub(super) fn awaits_heir(chat: &ChatState, channel: Index) -> bool {
+    let access = chat.channels.access.get(&channel).filter(|it| it.is_private && it.group.is_none());
+    access.is_some_and(|access| !may_own(chat, access.owner))
+        && chat.channels.members(channel).any(|member| may_own(chat, member))
+}
+
 /// Gives a private channel to its heir, if it has no active owner.
 pub(super) fn pass_on(chat: &mut ChatState, channel: Index) {
-    let access = chat.channels.access.get(&channel).filter(|it| it.is_private && it.group.is_none());
     if chat.cluster.rules().has_inheritance()
-        && access.is_some_and(|access| !may_own(chat, access.owner))
+        && awaits_heir(chat, channel)
         && let Some(heir) = heir(chat, channel)
     {
-        chat.channels.access.entry(channel).or_default().owner = heir;
+        chat.channels.set_owner(channel, heir);
         chat.note(Change::Inherited { user: heir, channel });
     }
 }
 
 /// The same for all channels. Call it when an account has become active or has ceased to be.
 pub(crate) fn pass_on_all(chat: &mut ChatState) {
-    let private = chat.channels.access.iter().filter(|(_, it)| it.is_private && it.group.is_none());
-    for channel in private.map(|(channel, _)| *channel).collect::<Vec<_>>() {
+    super::refresh_indexes(chat);
+    for channel in chat.channels.indexes.awaiting_heir.clone() {
         pass_on(chat, channel);
     }
 }
@@ -113,14 +130,17 @@ pub(super) fn is_last_member(chat: &ChatState, user: Index, channel: Index) -> b
         && !chat.channels.may_read(None, channel)
         && !chat.channels.is_group(channel)
         && !chat.channels.is_guest(user)
-        && heir_after(chat, user, channel).is_none()
+        && !chat.channels.members(channel).any(|member| member != user && may_own(chat, member))
 }
 
 /// Whether the user may delete a private channel or a group without being in it.
 pub(crate) fn may_delete_abandoned(chat: &ChatState, user: Index, channel: Index) -> bool {
-    chat.cluster.rules().has_inheritance()
-        && chat.accounts.is_admin(user)
-        && !chat.channels.may_read(None, channel)
+    chat.cluster.rules().has_inheritance() && chat.accounts.is_admin(user) && is_abandoned(chat, channel)
+}
+
+/// Whether a private channel or a group has no active person left who could look after it.
+pub(super) fn is_abandoned(chat: &ChatState, channel: Index) -> bool {
+    !chat.channels.may_read(None, channel)
         && !chat.channels.members(channel).any(|member| {
             is_active_person(chat, member)
                 && (chat.channels.is_group(channel) || !chat.channels.is_guest(member))

@@ -1,9 +1,11 @@
 //! Who has joined which channel.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Bound;
 
 use papo_protocol::ConversationId;
 use papo_protocol::log::{Index, Name};
+use papo_protocol::query::AccountKind;
 use serde::{Deserialize, Serialize};
 
 use super::Channels;
@@ -51,6 +53,18 @@ impl Memberships {
         self.by_channel.get(&channel).into_iter().flatten().copied()
     }
 
+    /// The same, above that id.
+    pub(super) fn members_after(&self, channel: Index, after: Index) -> impl Iterator<Item = Index> {
+        let later = (Bound::Excluded(after), Bound::Unbounded);
+        self.by_channel.get(&channel).into_iter().flat_map(move |members| members.range(later)).copied()
+    }
+
+    /// The members of both channels, ascending. The time depends on the smaller one.
+    pub(crate) fn common_members(&self, one: Index, other: Index) -> impl Iterator<Item = Index> {
+        let both = self.by_channel.get(&one).zip(self.by_channel.get(&other));
+        both.into_iter().flat_map(|(one, other)| one.intersection(other)).copied()
+    }
+
     pub(crate) fn count(&self, channel: Index) -> usize {
         self.by_channel.get(&channel).map_or(0, BTreeSet::len)
     }
@@ -81,8 +95,24 @@ impl Channels {
     }
 }
 
+/// How many members of a channel are not deactivated.
+pub(crate) fn count_active_members(chat: &ChatState, channel: Index) -> usize {
+    let (people, members) =
+        (&chat.accounts.indexes.spellings.catalog, chat.channels.memberships.count(channel));
+    let deactivated = if people.count(AccountKind::Deactivated) < members {
+        people
+            .by_name(AccountKind::Deactivated)
+            .filter(|user| chat.channels.is_member(*user, channel))
+            .count()
+    } else {
+        chat.channels.members(channel).filter(|user| chat.accounts.is_removed(*user)).count()
+    };
+    members - deactivated
+}
+
 pub(super) fn add_member(chat: &mut ChatState, user: Index, channel: Index) {
     if chat.channels.memberships.insert(user, channel) {
+        chat.channels.indexes.note_people(channel);
         chat.channels.members_changed_at.insert(channel, chat.last_applied() + 1);
         chat.note(Change::Joined { user, channel });
     }
@@ -125,6 +155,7 @@ pub(crate) fn admit(chat: &mut ChatState, user: Index, channel: Index, index: In
 pub(super) fn leave(chat: &mut ChatState, user: Index, channel: Index, index: Index) {
     chat.channels.memberships.remove(user, channel);
     chat.note(Change::Watching { user, channel, is_watching: false });
+    chat.channels.indexes.note_people(channel);
     chat.channels.members_changed_at.insert(channel, index);
     let has_inheritance = chat.cluster.rules().has_inheritance();
     chat.channels.private_topics.notify_devices(user, index);
@@ -139,8 +170,8 @@ pub(super) fn leave(chat: &mut ChatState, user: Index, channel: Index, index: In
     chat.channels.left_private_at.insert(user, index);
     if access.owner == user {
         // Before version 3, the first member inherited, active or not.
-        access.owner =
-            chat.channels.memberships.members_of(channel).next().filter(|_| !has_inheritance).unwrap_or(0);
+        let first = chat.channels.members(channel).next().filter(|_| !has_inheritance);
+        chat.channels.set_owner(channel, first.unwrap_or(0));
         channels::pass_on(chat, channel);
     }
 }

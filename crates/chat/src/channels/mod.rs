@@ -5,10 +5,10 @@
 mod deletion;
 mod guests;
 mod hooks;
+mod indexes;
 pub(super) mod inheritance;
 pub(crate) mod labels;
 mod memberships;
-pub(crate) mod name_order;
 mod nameless;
 pub(crate) mod naming;
 pub(super) mod operations;
@@ -29,6 +29,7 @@ use papo_protocol::log::{Index, Name, NameKind};
 use serde::{Deserialize, Serialize};
 
 use self::guests::Guest;
+use self::indexes::Indexes;
 use self::memberships::Memberships;
 use self::permissions::ChannelAccess;
 use self::tips::Tips;
@@ -41,6 +42,7 @@ use crate::views::Change;
 
 use self::deletion::*;
 pub use self::guests::*;
+pub(crate) use self::indexes::{build_indexes, refresh_indexes};
 pub(crate) use self::inheritance::*;
 pub(crate) use self::labels::*;
 pub use self::memberships::*;
@@ -65,6 +67,8 @@ pub struct Channels {
     pub(crate) memberships: Memberships,
     /// The channel, the account and the token's id of each hook.
     hooks: BTreeSet<(Index, Index, u64)>,
+    /// The same with the account first.
+    hooks_by_account: BTreeSet<(Index, Index, u64)>,
     /// The last entry by which each channel has gained or lost a member.
     members_changed_at: BTreeMap<Index, Index>,
     /// The last entry by which each user left a private channel, or lost anything as a guest.
@@ -79,6 +83,8 @@ pub struct Channels {
     private_topics: PrivateTopics,
     passes: PrivateTopics,
     tips: Tips,
+    #[serde(skip)]
+    pub(crate) indexes: Indexes,
 }
 
 impl Channels {
@@ -161,7 +167,7 @@ pub(crate) fn conversation_keys(chat: &ChatState, of: ConversationId) -> (Option
 }
 
 fn forget_user_in_channels(chat: &mut ChatState, user: Index, index: Index) {
-    chat.channels.remove_guest(user);
+    remove_guest(chat, user);
     for channel in chat.channels.channels_of(user).collect::<Vec<_>>() {
         leave(chat, user, channel, index);
         chat.note(Change::Left { user, channel, by: None });
@@ -171,7 +177,7 @@ fn forget_user_in_channels(chat: &mut ChatState, user: Index, index: Index) {
 
 /// Passes on the channels of a user who was just expelled, and replaces the topics that they know.
 fn deactivate_in_channels(chat: &mut ChatState, user: Index, index: Index) {
-    chat.channels.guest_ends.retain(|(_, guest)| *guest != user);
+    chat.channels.remove_guest_end(user);
     pass_on_all(chat);
     replace_topics_of(chat, user, index);
 }

@@ -8,10 +8,11 @@ impl Channels {
     ///
     /// No entry may be applied afterwards.
     pub fn drop_nameless_channels(&mut self) -> usize {
-        let names = &mut self.names;
+        let names = &self.names;
         let nameless: Vec<_> = names.listed().filter(|channel| names.key(*channel).is_empty()).collect();
         for channel in &nameless {
-            names.release_name(*channel);
+            self.names.release_name(*channel);
+            self.reindex_settings(*channel);
         }
         nameless.len()
     }

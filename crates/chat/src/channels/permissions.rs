@@ -160,8 +160,7 @@ pub(crate) fn banned_from(chat: &ChatState, channel: Index) -> impl Iterator<Ite
 /// `None` is an anonymous client.
 pub fn visible_channels<'a>(chat: &'a ChatState, user: Option<&Name>) -> impl Iterator<Item = &'a str> {
     let user = user.and_then(|user| channels::id_of(chat, NameKind::User, user));
-    let visible = chat.channels.names.listed().filter(move |channel| chat.channels.may_read(user, *channel));
-    let named = visible.filter(|channel| !chat.channels.is_group(*channel));
+    let named = chat.channels.readable_by(user).filter(|channel| !chat.channels.is_group(*channel));
     named.map(|channel| chat.channels.title(channel).unwrap_or_else(|| chat.channels.names.display(channel)))
 }
 

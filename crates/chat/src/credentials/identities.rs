@@ -1,6 +1,6 @@
 //! Which account each identity at a provider of single sign-on belongs to.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use papo_protocol::Refusal;
 use papo_protocol::log::{Index, Name, NameRef};
@@ -15,16 +15,65 @@ use crate::{ChatState, accounts, channels, credentials, programs};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Identities {
-    accounts: BTreeMap<String, Index>,
-    /// The inverse of `accounts`.
+    accounts: IdentityMap,
+    /// The identity that was last connected to each account.
     users: BTreeMap<Index, String>,
     /// The account that a disconnected identity has opened last.
-    pub(crate) former: BTreeMap<String, Index>,
+    pub(crate) former: IdentityMap,
     /// The identities that may make an account, each with the one that was taken for theirs; 0 for a deleted one.
     admitted: BTreeMap<String, Index>,
 }
 
+/// Leads from identities to accounts, and back.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct IdentityMap {
+    by_identity: BTreeMap<String, Index>,
+    by_user: BTreeSet<(Index, String)>,
+}
+
+impl IdentityMap {
+    pub(crate) fn get(&self, identity: &str) -> Option<&Index> {
+        self.by_identity.get(identity)
+    }
+
+    /// The identities of an account, ascending.
+    fn of(&self, user: Index) -> impl Iterator<Item = &String> {
+        self.by_user.range((user, String::new())..(user + 1, String::new())).map(|(_, identity)| identity)
+    }
+
+    /// Returns the account to which the identity has led before.
+    fn insert(&mut self, identity: String, user: Index) -> Option<Index> {
+        let before = self.remove(&identity);
+        self.by_user.insert((user, identity.clone()));
+        self.by_identity.insert(identity, user);
+        before
+    }
+
+    fn remove(&mut self, identity: &str) -> Option<Index> {
+        let (identity, user) = self.by_identity.remove_entry(identity)?;
+        self.by_user.remove(&(user, identity));
+        Some(user)
+    }
+
+    /// Removes and returns the identities of an account.
+    fn take(&mut self, user: Index) -> Vec<String> {
+        let identities: Vec<_> = self.of(user).cloned().collect();
+        for identity in &identities {
+            self.remove(identity);
+        }
+        identities
+    }
+}
+
 impl Identities {
+    /// How many of these accounts have an identity. The time depends on the smaller number.
+    pub(super) fn count_among(&self, users: &BTreeSet<Index>) -> usize {
+        if users.len() < self.users.len() {
+            users.iter().filter(|user| self.has_user(**user)).count()
+        } else {
+            self.users.keys().filter(|user| users.contains(user)).count()
+        }
+    }
     pub(crate) fn get(&self, identity: &str) -> Option<&Index> {
         self.accounts.get(identity)
     }
@@ -38,23 +87,30 @@ impl Identities {
         self.admitted.remove(&identity);
         self.users.insert(user, identity.clone());
         // Only a restore or an administrator moves an identity to another account.
-        if self.accounts.insert(identity, user).is_some_and(|before| before != user) {
-            self.users = self.accounts.iter().map(|(identity, user)| (*user, identity.clone())).collect();
+        let Some(before) = self.accounts.insert(identity, user).filter(|before| *before != user) else {
+            return;
+        };
+        self.users.remove(&before);
+        // A move leaves each account that has several identities with the last in their order.
+        if self.users.len() != self.accounts.by_user.len() {
+            self.users = self.accounts.by_user.iter().cloned().collect();
         }
     }
 
     pub(crate) fn remove_user(&mut self, user: Index) {
         if self.users.remove(&user).is_some() {
-            self.former.extend(self.accounts.extract_if(.., |_, of| *of == user));
+            for identity in self.accounts.take(user) {
+                self.former.insert(identity, user);
+            }
         }
     }
 
     pub(super) fn forget_former(&mut self, user: Index) {
-        self.former.retain(|_, of| *of != user);
+        self.former.take(user);
     }
 
     pub(crate) fn admit(&mut self, identity: &str, beside: Index) {
-        if !self.accounts.contains_key(identity) {
+        if self.get(identity).is_none() {
             self.admitted.insert(identity.to_owned(), beside);
         }
     }
@@ -71,7 +127,7 @@ pub fn account_of_identity(chat: &ChatState, identity: &str) -> Option<Name> {
 
 impl Credentials {
     pub(crate) fn identity_of(&self, user: Index) -> Option<String> {
-        self.identities.accounts.iter().find(|(_, of)| **of == user).map(|(identity, _)| identity.clone())
+        self.identities.accounts.of(user).next().cloned()
     }
 
     /// The identity that was last connected to the account. Only an import can give it a second one.

@@ -47,6 +47,7 @@ pub(super) fn is_session_turned_off(chat: &ChatState, user: Index, session: u64)
         && SessionKind::of(session) != SessionKind::SignOn
 }
 
-pub(super) fn users_with_password(chat: &ChatState) -> impl Iterator<Item = Index> {
-    chat.accounts.user_names().listed().filter(|user| chat.accounts.password(*user).is_some())
+/// In the order in which they were listed.
+pub(super) fn users_with_password(chat: &ChatState) -> Vec<Index> {
+    chat.accounts.user_names().listed_among(chat.accounts.indexes.with_password.iter().copied())
 }

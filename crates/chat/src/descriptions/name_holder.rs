@@ -5,7 +5,6 @@ use papo_protocol::wire::names;
 use papo_protocol::wire::reply::NameHolder;
 
 use crate::accounts::holders::Holder;
-use crate::programs::tokens::Purpose;
 use crate::{ChatState, channels, invitations};
 
 /// What has that name, or `None` if the asker may not know. An asker of `None` has not logged in.
@@ -70,7 +69,5 @@ fn of_user_name(chat: &ChatState, asker: Index, name: &Name) -> Option<NameHolde
 
 /// Whether a hook with this account posts in such a channel.
 fn has_hook(chat: &ChatState, account: Index, is_meant: impl Fn(Index) -> bool) -> bool {
-    chat.programs.tokens().any(|token| {
-        token.user == account && matches!(token.purpose, Purpose::Hook(channel) if is_meant(channel))
-    })
+    chat.programs.tokens_of(account).any(|token| token.channel().is_some_and(&is_meant))
 }

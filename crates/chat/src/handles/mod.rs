@@ -9,7 +9,7 @@ mod former;
 pub(super) mod operations;
 pub(super) mod reads;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use papo_protocol::ConversationId;
 use papo_protocol::log::{ErasableData, Index, Name};
@@ -17,6 +17,7 @@ use papo_protocol::operation::Mentions;
 use serde::{Deserialize, Serialize};
 
 use crate::ending::Ending;
+use crate::pairs::Pairs;
 use crate::views::Change;
 use crate::{ChatState, HandleMention};
 
@@ -32,6 +33,7 @@ pub struct Handles {
     authors: BTreeMap<Index, Index>,
     /// The channels of the handles whose names are erased. Messages still mention those.
     former: BTreeMap<Index, Index>,
+    former_by_channel: Pairs,
 }
 
 /// The id of the handle with this name, if the author may use it.
@@ -71,7 +73,9 @@ pub(crate) fn usable_handles(chat: &ChatState, user: Index) -> impl Iterator<Ite
 pub(crate) fn handles_of(chat: &ChatState, user: Index) -> impl Iterator<Item = Index> {
     let joined =
         move |(handle, channel): (&Index, &Index)| chat.channels.is_member(user, *channel).then_some(*handle);
-    let former = chat.handles.former.iter().rev().filter_map(joined).take(MAX_HANDLES);
+    let newest = |channel| chat.handles.former_by_channel.of(channel).rev().take(MAX_HANDLES);
+    let former: BTreeSet<_> = chat.channels.channels_of(user).flat_map(newest).collect();
+    let former = former.into_iter().rev().take(MAX_HANDLES);
     chat.handles.channels.iter().filter_map(joined).chain(former)
 }
 
@@ -81,20 +85,22 @@ pub(crate) fn handle_mentions(
     mentions: &Mentions,
     conversation: ConversationId,
 ) -> Vec<HandleMention> {
-    let takes_part = |user: &Index| match conversation {
-        ConversationId::Channel(channel) => chat.channels.is_member(*user, channel),
-        ConversationId::User(recipient) => *user == recipient,
+    let taking_part = |team: Index| -> Vec<Index> {
+        match conversation {
+            ConversationId::Channel(channel) => {
+                chat.channels.memberships.common_members(team, channel).collect()
+            }
+            ConversationId::User(user) => {
+                chat.channels.is_member(user, team).then_some(user).into_iter().collect()
+            }
+        }
     };
     let mention = |handle| {
         let former = chat
             .handles
             .channel_of_former_handle(handle)
             .filter(|_| chat.cluster.rules().keeps_former_handles());
-        let users = chat
-            .channels
-            .members(chat.handles.channel_of_handle(handle).or(former)?)
-            .filter(takes_part)
-            .collect();
+        let users = taking_part(chat.handles.channel_of_handle(handle).or(former)?);
         Some(HandleMention { handle, users })
     };
     mentions.0.iter().filter_map(|name| mention(name.id(0))).collect()
@@ -106,6 +112,7 @@ fn remove_handle(chat: &mut ChatState, channel: Index, index: Index) {
     chat.handles.channels.remove(&handle);
     chat.handles.authors.remove(&handle);
     chat.handles.former.insert(handle, channel);
+    chat.handles.former_by_channel.insert(channel, handle);
     // The name is in a field of the entry that made the handle, as that of a channel would be.
     chat.erasures.push(ErasableData::ChannelName(handle));
     chat.accounts.free_name_of_handle(handle, index);

@@ -86,6 +86,9 @@ pub(crate) fn end_invitations_by(chat: &mut ChatState, issuer: Index) {
     let cutoff =
         Cutoff { entry: chat.last_applied() + 1, time: timekeeping::wall_time(chat), is_signed: is_tracked };
     chat.invitations.cutoffs.insert(issuer, cutoff);
+    if !chat.invitations.issuers.contains(&issuer) {
+        return;
+    }
     invitations::revoke_invitation_links(chat, |_, link| {
         link.author == issuer || is_tracked && link.mailed_by.contains(&issuer)
     });

@@ -11,9 +11,10 @@ use crate::{ChatState, accounts, channels, invitations, timekeeping};
 
 impl Invitations {
     /// Call it when the user has shown the secret of a link.
-    pub(crate) fn note_link_holder(&mut self, link: u64, user: Index) {
-        if let Some(link) = self.links.get_mut(&link) {
+    pub(crate) fn note_link_holder(&mut self, id: u64, user: Index) {
+        if let Some(link) = self.links.get_mut(&id) {
             link.holders.insert(user);
+            self.links_by_holder.insert(user, id);
         }
     }
 }
@@ -23,9 +24,9 @@ pub(crate) fn end_links_held_by(chat: &mut ChatState, context: ApplyContext, use
     if !chat.cluster.rules().ends_links_with_holders() {
         return;
     }
-    let links = chat.invitations.links.iter();
-    let held = links.filter(|(_, link)| link.holders.contains(&user) && would_readmit(chat, link, user));
-    for id in held.map(|(id, _)| *id).collect::<Vec<_>>() {
+    let held = chat.invitations.links_by_holder.of(user);
+    let readmitting = held.filter(|id| would_readmit(chat, &chat.invitations.links[id], user));
+    for id in readmitting.collect::<Vec<_>>() {
         end_held_link(chat, id, user, context.author, context.time, timekeeping::wall_time_of(chat, context));
     }
 }

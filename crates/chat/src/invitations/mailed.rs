@@ -20,19 +20,21 @@ use super::Invitations;
 use crate::erasable_text::{ErasableText, Texts};
 use crate::invitations::invitation_note;
 use crate::outbox::{self, MailId, MailKind, OutgoingMail};
+use crate::pairs::Pairs;
 use crate::shortlist::Shortlist;
-use crate::{ChatState, timekeeping};
+use crate::{ChatState, Claims, timekeeping};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct MailedInvitations {
     by_mail: BTreeMap<MailId, MailedInvitation>,
     by_invitee: BTreeSet<(Index, MailId)>,
     by_end: BTreeSet<(WallTime, MailId)>,
-    /// The entries of the invitations for newcomers.
+    /// The entries of the invitations for newcomers: by their addresses, and by all that could point to an account of theirs.
     #[serde(skip)]
     by_address: Shortlist,
     /// Who has come, by the entries of their invitations.
     accepted: BTreeMap<Index, Acceptance>,
+    accepted_by_user: Pairs,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -61,7 +63,7 @@ impl MailedInvitations {
     pub(super) fn load(&mut self, texts: &mut Texts<'_>) -> Option<()> {
         for address in self.by_mail.values_mut().filter_map(|invitation| invitation.address.as_mut()) {
             texts.fill(address, "email")?;
-            self.by_address.set(address.set, [&*address.text.to_ascii_lowercase()]);
+            index_address(&mut self.by_address, address.set, &address.text);
         }
         Some(())
     }
@@ -74,7 +76,7 @@ impl MailedInvitations {
         self.by_invitee.insert((invitation.invitee, id));
         self.by_end.insert((invitation.until, id));
         if let Some(address) = &invitation.address {
-            self.by_address.set(id.entry, [&*address.text.to_ascii_lowercase()]);
+            index_address(&mut self.by_address, id.entry, &address.text);
         }
         self.by_mail.insert(id, invitation);
     }
@@ -102,6 +104,12 @@ impl MailedInvitations {
     }
 }
 
+fn index_address(by_address: &mut Shortlist, entry: Index, address: &str) {
+    let mut texts = Claims::invited(address, entry).indexed_texts();
+    texts.push(address.to_ascii_lowercase());
+    by_address.set(entry, texts.iter().map(String::as_str));
+}
+
 pub(crate) fn add_mailed_invitation(
     chat: &mut ChatState,
     id: MailId,
@@ -117,6 +125,7 @@ pub(crate) fn add_mailed_invitation(
         link: if let MailKind::Invitation { link } = outgoing.kind { link } else { None },
         note: None,
     };
+    chat.invitations.issuers.insert(invitation.author);
     chat.invitations.mailed.insert(id, invitation);
     chat.outbox.add(id.entry, id.user, outgoing);
 }

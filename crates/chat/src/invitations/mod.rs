@@ -13,7 +13,7 @@ pub(crate) mod operations;
 pub(crate) mod reads;
 pub(crate) mod setup_links;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use papo_protocol::log::Index;
 use serde::{Deserialize, Serialize};
@@ -25,6 +25,7 @@ use self::named::InvitationNotes;
 use crate::ChatState;
 use crate::ending::Ending;
 use crate::erasable_text::Texts;
+use crate::pairs::Pairs;
 use crate::timekeeping::spent_ids::SpentIds;
 
 pub use self::codes::*;
@@ -43,6 +44,9 @@ pub use self::setup_links::*;
 pub struct Invitations {
     spent: SpentIds,
     pub(crate) links: InvitationLinks,
+    links_by_holder: Pairs,
+    /// Who has ever made or mailed an invitation. The lists need not be searched for anybody else.
+    issuers: BTreeSet<Index>,
     notes: InvitationNotes,
     pub(crate) mailed: MailedInvitations,
     /// By the issuers of invitations.
@@ -73,7 +77,9 @@ pub(super) fn end_in_invitations(chat: &mut ChatState, ending: Ending) {
         Ending::Credentials(user) => {
             end_invitations_by(chat, user);
             // This ending erases notes before cluster version 5 too.
-            erase_invitation_notes(chat, |note| note.author == user);
+            if chat.invitations.issuers.contains(&user) {
+                erase_invitation_notes(chat, |note| note.author == user);
+            }
         }
         Ending::AccountDeleted(user) => {
             end_invitations_by(chat, user);

@@ -135,8 +135,8 @@ fn uninvited(chat: &ChatState, author: Index, now: WallTime) -> impl Iterator<It
     };
     let waiting = chat
         .accounts
-        .user_names()
-        .listed()
+        .unclaimed()
+        .into_iter()
         .filter(|user| chat.accounts.is_claimable(*user) && !chat.accounts.has_suspended_address(*user));
     waiting.filter(move |user| crate::invitations::may_offer(chat, author, *user) && !is_invited(user))
 }

@@ -20,11 +20,7 @@ pub(crate) fn identify_account(chat: &ChatState, claims: &Claims<'_>) -> Identif
     for text in claims.indexed_texts() {
         found.extend(chat.accounts.indexes.shortlist.find(&text));
     }
-    let mut accounts: Vec<_> = found.iter().copied().filter(|user| is_listed_person(chat, *user)).collect();
-    // Only the whole list knows which of several accounts was listed first.
-    if accounts.len() > 1 {
-        accounts = people(chat).filter(|user| found.contains(user)).collect();
-    }
+    let mut accounts = people_among(chat, found.iter().copied());
     accounts.extend(found.into_iter().filter(|user| chat.accounts.is_remembered(*user)));
     let identification = identify(claims, accounts.into_iter().map(|user| candidate(chat, user)));
     if let (Identification::Proven(user), Source::SignOn { .. }) = (identification, claims.source)
@@ -39,9 +35,9 @@ pub(super) fn is_listed_person(chat: &ChatState, user: Index) -> bool {
     chat.accounts.names.is_listed(user) && chat.accounts.is_person(user)
 }
 
-/// The accounts that are no bots, the oldest first.
-pub(crate) fn people(chat: &ChatState) -> impl Iterator<Item = Index> {
-    chat.accounts.names.listed().filter(|user| chat.accounts.is_person(*user))
+/// Those of the accounts that are no bots, the oldest first.
+pub(crate) fn people_among(chat: &ChatState, users: impl IntoIterator<Item = Index>) -> Vec<Index> {
+    chat.accounts.names.listed_among(users.into_iter().filter(|user| chat.accounts.is_person(*user)))
 }
 
 pub(crate) fn candidate(chat: &ChatState, user: Index) -> Candidate<'_> {

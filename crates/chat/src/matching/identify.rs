@@ -336,7 +336,7 @@ impl<'a> Claims<'a> {
     }
 
     /// The texts by which the indexes find every account that has [evidence](Person::evidence), besides those that the claims name.
-    pub(super) fn indexed_texts(&self) -> Vec<String> {
+    pub(crate) fn indexed_texts(&self) -> Vec<String> {
         let Person { external_id, traces, .. } = Person::new(self);
         let names = self.user_name.into_iter().chain(self.address).map(fold_user_name);
         names.chain(external_id).chain(traces).collect()

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use papo_protocol::Trace;
-use papo_protocol::log::{Index, Name};
+use papo_protocol::log::Index;
 use papo_protocol::query::Likeness;
 
 use crate::accounts::directory::is_same_address;
@@ -12,7 +12,7 @@ use crate::{ChatState, matching, timekeeping};
 
 pub(crate) fn decide_duplicates(chat: &mut ChatState, one: Index, other: Index, is_same: bool) {
     if one != other && chat.accounts.names.is_listed(one) && chat.accounts.names.is_listed(other) {
-        chat.accounts.twins.decided.insert(pair(one, other), is_same);
+        chat.accounts.twins.decide(one, other, is_same);
         chat.accounts.note_history(one);
         chat.accounts.note_history(other);
     }
@@ -75,8 +75,7 @@ pub(crate) fn twins(chat: &ChatState, user: Index) -> impl Iterator<Item = Index
 
 /// Some may come twice.
 pub(crate) fn direct_duplicates(chat: &ChatState, user: Index) -> impl Iterator<Item = Index> {
-    let pairs = chat.accounts.twins.decided.keys().flat_map(|&(one, other)| [(one, other), (other, one)]);
-    let decided = pairs.filter(move |(one, _)| *one == user).map(|(_, other)| other);
+    let decided = chat.accounts.twins.decided_with(user);
     let by_address = chat.accounts.indexes.shortlist.find(&address_trace(chat, user).unwrap_or_default());
     decided
         .chain(by_address)
@@ -117,11 +116,21 @@ fn address_trace(chat: &ChatState, user: Index) -> Option<String> {
 
 /// The pairs that an administrator should look at.
 pub(crate) fn possible_duplicates(chat: &ChatState) -> BTreeMap<(Index, Index), Likeness> {
+    let indexes = &chat.accounts.indexes;
+    let suspects = indexes.shortlist.sharing().chain(indexes.spellings.numbered.iter().copied());
+    duplicates_among(chat, matching::people_among(chat, suspects))
+}
+
+/// The same, if only these people may have a numbered name or share an address. The oldest comes first.
+pub(crate) fn duplicates_among(
+    chat: &ChatState,
+    people: impl IntoIterator<Item = Index>,
+) -> BTreeMap<(Index, Index), Likeness> {
     let mut pairs = BTreeMap::new();
     let mut last_with_address = BTreeMap::new();
-    for user in matching::people(chat) {
-        pairs
-            .extend(unnumbered_namesake(chat, user).map(|other| (pair(user, other), Likeness::NumberedName)));
+    for user in people {
+        let namesake = chat.accounts.unnumbered_namesake(user).filter(|it| chat.accounts.is_person(*it));
+        pairs.extend(namesake.map(|other| (pair(user, other), Likeness::NumberedName)));
         let hint = Trace::Address.find(chat.accounts.hints(user)).map(str::to_owned);
         for address in address_trace(chat, user).into_iter().chain(hint) {
             let earlier = last_with_address.insert(address, user).filter(|other| *other != user);
@@ -139,15 +148,4 @@ pub(crate) fn possible_duplicates(chat: &ChatState) -> BTreeMap<(Index, Index), 
         |user: &Index| chat.accounts.is_removed(*user) && chat.accounts.twins.successors.contains_key(user);
     pairs.retain(|(one, other), _| !is_given_up(one) && !is_given_up(other));
     pairs
-}
-
-/// For `eva2` and `eva-2`, this is `eva`.
-fn unnumbered_namesake(chat: &ChatState, user: Index) -> Option<Index> {
-    let Name { display, key } = chat.accounts.names.name(user);
-    let stem = display.trim_end_matches(|it: char| it.is_ascii_digit()).trim_end_matches('-');
-    // A key may spell a digit as the letter that it looks like.
-    let key = key.get(..key.len().checked_sub(display.len() - stem.len())?)?;
-    let namesake =
-        chat.accounts.names.find_listed(&Name { display: stem.to_owned(), key: key.to_owned() })?;
-    (namesake != user && chat.accounts.is_person(namesake)).then_some(namesake)
 }

@@ -46,7 +46,7 @@ impl Preferences {
 pub(crate) fn watchers(chat: &ChatState, channel: Index) -> Vec<Index> {
     let defaults = &chat.preferences.default_levels;
     // Either list has all of them, so the shorter one is searched.
-    let candidates: BTreeSet<_> = if chat.channels.members(channel).nth(defaults.len()).is_none() {
+    let candidates: BTreeSet<_> = if chat.channels.memberships.count(channel) <= defaults.len() {
         chat.channels.members(channel).collect()
     } else {
         let chosen = chat.preferences.watchers.range((channel, 0)..=(channel, Index::MAX));

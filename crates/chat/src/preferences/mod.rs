@@ -11,9 +11,9 @@ pub(crate) mod working_hours;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use papo_protocol::NotifyLevel;
 use papo_protocol::clock::WallTime;
 use papo_protocol::log::Index;
+use papo_protocol::{ConversationId, NotifyLevel};
 use serde::{Deserialize, Serialize};
 
 use self::keywords::Keywords;
@@ -55,13 +55,21 @@ impl Preferences {
 pub(super) fn end_in_preferences(chat: &mut ChatState, ending: Ending) {
     match ending {
         Ending::AccountDeleted(user) => {
-            chat.preferences.notifications.remove(&user);
+            let chosen = chat.preferences.notifications.remove(&user).unwrap_or_default();
+            for conversation in chosen.levels.into_keys() {
+                if let ConversationId::Channel(channel) = conversation {
+                    chat.preferences.watchers.remove(&(channel, user));
+                }
+            }
             chat.preferences.default_levels.remove(&user);
             replace_keywords(chat, user, None);
             erase_personal(chat, user);
         }
         Ending::ChannelDeleted(channel) => {
-            chat.preferences.watchers.retain(|(watched, _)| *watched != channel);
+            chat.preferences
+                .watchers
+                .extract_if((channel, 0)..=(channel, Index::MAX), |_| true)
+                .for_each(drop);
         }
         Ending::Sessions(..)
         | Ending::SessionKey

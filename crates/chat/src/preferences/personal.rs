@@ -114,6 +114,5 @@ pub(crate) fn erase_personal(chat: &mut ChatState, user: Index) {
     chat.preferences.forget_end_of_status(user);
     let mut own = chat.preferences.personal.remove(&user).unwrap_or_default();
     chat.erasures.extend(own.texts_mut().map(|(text, _)| ErasableData::Text(text.set)));
-    chat.preferences.watchers.retain(|(_, watcher)| *watcher != user);
     chat.note(Change::Forgotten { user });
 }

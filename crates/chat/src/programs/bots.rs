@@ -40,6 +40,39 @@ pub(crate) fn may_manage_token(chat: &ChatState, user: Index, token: &Token) -> 
         }
 }
 
+/// The bots that the user manages, the oldest first.
+pub(super) fn managed_bots(chat: &ChatState, user: Index) -> Vec<Index> {
+    let mut bots: Vec<_> = if chat.accounts.administers(user) {
+        chat.accounts.bots().collect()
+    } else {
+        chat.accounts.bots_of(user).collect()
+    };
+    bots.retain(|bot| may_manage_bot(chat, user, *bot));
+    bots
+}
+
+/// The tokens of the user and of the bots that they manage, by their ids. An operator manages all tokens, also those of hooks.
+pub(crate) fn managed_tokens(chat: &ChatState, user: Index) -> Vec<&Token> {
+    if user == OPERATOR {
+        return chat.programs.tokens().collect();
+    }
+    let accounts = managed_bots(chat, user).into_iter().chain([user]);
+    let mut tokens = chat.programs.tokens_among(accounts.flat_map(|it| chat.programs.token_ids_of(it)));
+    tokens.retain(|token| token.channel().is_none() && may_manage_token(chat, user, token));
+    tokens
+}
+
+/// The tokens of the hooks that the user manages.
+pub(super) fn managed_hooks(chat: &ChatState, user: Index) -> Vec<&Token> {
+    let mut hooks: Vec<_> = if chat.accounts.administers(user) {
+        chat.programs.tokens_among(chat.channels.all_hook_ids())
+    } else {
+        channels::owned_by(chat, user).flat_map(|channel| super::hooks_of(chat, channel)).collect()
+    };
+    hooks.retain(|token| may_manage_token(chat, user, token));
+    hooks
+}
+
 /// Gives a bot the name that the entry introduces, or one that nobody has registered. Returns its id.
 pub(crate) fn add_bot(
     chat: &mut ChatState,

@@ -7,6 +7,9 @@ pub(super) mod operations;
 pub(super) mod reads;
 pub(super) mod tokens;
 
+use std::collections::BTreeSet;
+
+use papo_protocol::log::Index;
 use serde::{Deserialize, Serialize};
 
 use self::tokens::{Purpose, Token, Tokens};
@@ -44,6 +47,21 @@ impl Programs {
     pub(crate) fn tokens(&self) -> impl Iterator<Item = &Token> {
         self.tokens.by_id.values()
     }
+
+    /// The ids of the tokens that the user has, or has made.
+    pub(crate) fn token_ids_of(&self, user: Index) -> impl Iterator<Item = u64> {
+        self.tokens.by_account.of(user)
+    }
+
+    /// The tokens of an account, of both kinds.
+    pub(crate) fn tokens_of(&self, user: Index) -> impl Iterator<Item = &Token> {
+        self.token_ids_of(user).filter_map(|id| self.token(id)).filter(move |token| token.user == user)
+    }
+
+    /// The tokens with these ids, each once and in the order of their ids.
+    pub(crate) fn tokens_among(&self, ids: impl IntoIterator<Item = u64>) -> Vec<&Token> {
+        BTreeSet::from_iter(ids).into_iter().filter_map(|id| self.token(id)).collect()
+    }
 }
 
 pub(crate) fn end_in_programs(chat: &mut ChatState, ending: Ending) {
@@ -55,7 +73,8 @@ pub(crate) fn end_in_programs(chat: &mut ChatState, ending: Ending) {
             revoke_tokens_of(chat, user);
         }
         Ending::ChannelDeleted(channel) => {
-            revoke_tokens(chat, |token| token.purpose == Purpose::Hook(channel));
+            let ids = hooks_of(chat, channel).iter().map(|token| token.digest.id()).collect();
+            revoke_tokens(chat, ids);
         }
         Ending::Sessions(_, EndedSessions::AllBut(_) | EndedSessions::All) | Ending::SessionKey => {}
     }

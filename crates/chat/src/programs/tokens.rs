@@ -13,6 +13,7 @@ use serde::{Deserialize, Serialize};
 use super::Programs;
 use crate::erasable_text::ErasableText;
 use crate::operation::ApplyContext;
+use crate::pairs::Pairs;
 use crate::views::Change;
 use crate::{ChatState, channels, programs};
 
@@ -71,21 +72,31 @@ impl Token {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Tokens {
     pub(super) by_id: BTreeMap<u64, Token>,
+    /// Each token is found by its account, and by its author.
+    pub(super) by_account: Pairs,
     /// A request that is repeated after days would derive the same token again.
     revoked: BTreeSet<u64>,
 }
 
 impl Tokens {
     pub(crate) fn add(&mut self, token: Token) {
-        self.by_id.insert(token.digest.id(), token);
+        let id = token.digest.id();
+        // A backup may bring a token that is here already.
+        self.remove(id);
+        self.by_account.insert(token.user, id);
+        self.by_account.insert(token.author, id);
+        self.by_id.insert(id, token);
+    }
+
+    fn remove(&mut self, id: u64) -> Option<Token> {
+        let token = self.by_id.remove(&id)?;
+        self.by_account.remove(token.user, id);
+        self.by_account.remove(token.author, id);
+        Some(token)
     }
 
     pub(crate) fn is_new(&self, digest: &TokenDigest) -> bool {
         !self.by_id.contains_key(&digest.id()) && !self.revoked.contains(&digest.id())
-    }
-
-    pub(crate) fn count(&self, is_meant: impl Fn(&Token) -> bool) -> usize {
-        self.by_id.values().filter(|token| is_meant(token)).count()
     }
 
     /// Comparing hashes reveals nothing about a token, however long it takes.
@@ -117,7 +128,7 @@ impl Programs {
 
     /// The id and the label of each token in the user's own name, the oldest first.
     pub fn own_tokens(&self, user: Index) -> Vec<(u64, String)> {
-        let mut own: Vec<_> = self.tokens().filter(|token| token.user == user).collect();
+        let mut own: Vec<_> = self.tokens_of(user).collect();
         own.sort_by_key(|token| token.entry);
         let labelled = own.into_iter().filter_map(|token| match &token.purpose {
             Purpose::Account(label) => Some((token.digest.id(), label.text.to_string())),
@@ -140,6 +151,14 @@ pub(crate) fn verify_token(chat: &ChatState, token: &str) -> Option<SessionClaim
     Some(SessionClaims { user, valid_from, until: WallTime::NEVER, id })
 }
 
+/// The tokens of a channel's hooks, by their ids.
+pub(crate) fn hooks_of(chat: &ChatState, channel: Index) -> Vec<&Token> {
+    let mut hooks = chat.programs.tokens_among(chat.channels.hook_ids(channel));
+    // A backup may have brought the same token for another channel.
+    hooks.retain(|token| token.channel() == Some(channel));
+    hooks
+}
+
 /// The account that a hook posts as, and its channel.
 pub fn verify_hook(chat: &ChatState, token: &str) -> Option<(Index, Name)> {
     let (_, token) = chat.programs.tokens.find(token)?;
@@ -147,10 +166,20 @@ pub fn verify_hook(chat: &ChatState, token: &str) -> Option<(Index, Name)> {
     Some((token.user, chat.channels.channel_names().name(channel)))
 }
 
-/// Ends the tokens that `is_meant` selects, and erases their labels.
-pub(super) fn revoke_tokens(chat: &mut ChatState, is_meant: impl Fn(&Token) -> bool) {
-    let ended: Vec<_> = chat.programs.tokens.by_id.extract_if(.., |_, token| is_meant(token)).collect();
-    for (id, token) in ended {
+/// Ends those of the tokens that the user has or has made which `is_meant` selects.
+fn revoke_tokens_with(chat: &mut ChatState, user: Index, is_meant: impl Fn(&Token) -> bool) {
+    let ids = chat
+        .programs
+        .token_ids_of(user)
+        .filter(|id| chat.programs.token(*id).is_some_and(&is_meant))
+        .collect();
+    revoke_tokens(chat, ids);
+}
+
+/// Ends these tokens, and erases their labels.
+pub(super) fn revoke_tokens(chat: &mut ChatState, ids: BTreeSet<u64>) {
+    for id in ids {
+        let Some(token) = chat.programs.tokens.remove(id) else { continue };
         chat.programs.tokens.revoked.insert(id);
         match token.purpose {
             Purpose::Account(label) => {
@@ -168,12 +197,12 @@ pub(super) fn revoke_tokens(chat: &mut ChatState, is_meant: impl Fn(&Token) -> b
 
 /// Ends every token with which that user could read.
 pub(super) fn revoke_tokens_of(chat: &mut ChatState, user: Index) {
-    revoke_tokens(chat, |token| token.gives_access_to(user));
+    revoke_tokens_with(chat, user, |token| token.gives_access_to(user));
 }
 
 /// The same for those that were made after an entry.
 pub(crate) fn revoke_tokens_after(chat: &mut ChatState, user: Index, entry: Index) {
-    revoke_tokens(chat, |token| token.gives_access_to(user) && token.entry > entry);
+    revoke_tokens_with(chat, user, |token| token.gives_access_to(user) && token.entry > entry);
 }
 
 /// Whether this entry ends a person's own tokens with their sessions. A backup says by itself which tokens have ended.
@@ -183,15 +212,15 @@ pub(crate) fn ends_own_tokens(chat: &ChatState, context: ApplyContext) -> bool {
 
 /// Ends the tokens in a person's own name.
 pub(crate) fn revoke_own_tokens(chat: &mut ChatState, user: Index) {
-    revoke_tokens(chat, |token| token.user == user && token.channel().is_none());
+    revoke_tokens_with(chat, user, |token| token.user == user && token.channel().is_none());
 }
 
 /// Ends the tokens that the user has made for bots.
 pub(crate) fn revoke_bot_tokens_of(chat: &mut ChatState, user: Index) {
-    revoke_tokens(chat, |token| token.user != user && token.gives_access_to(user));
+    revoke_tokens_with(chat, user, |token| token.user != user && token.gives_access_to(user));
 }
 
 /// Ends the token that stands for this session, if one does.
 pub(super) fn revoke_token_of_session(chat: &mut ChatState, user: Index, session: u64) {
-    revoke_tokens(chat, |token| token.user == user && token.digest.id() == session);
+    revoke_tokens_with(chat, user, |token| token.user == user && token.digest.id() == session);
 }

@@ -43,6 +43,15 @@ impl Asker<'_> {
         self.user.is_none_or(|user| self.chat.channels.may_see(user, other))
     }
 
+    /// The listed users whom the asker may see, in the order in which they were listed.
+    pub(crate) fn visible_users(&self) -> Vec<Index> {
+        let (names, channels) = (self.chat.accounts.user_names(), &self.chat.channels);
+        match self.user.filter(|user| channels.is_guest(*user)) {
+            Some(guest) => names.listed_among(channels.seen_by_guest(guest)),
+            None => names.listed().collect(),
+        }
+    }
+
     pub(crate) fn name(&self) -> Option<Name> {
         self.user.map(|user| self.chat.accounts.user_names().name(user))
     }

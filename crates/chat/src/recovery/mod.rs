@@ -162,7 +162,7 @@ pub(crate) fn is_overtaken_by_recovery(chat: &ChatState, entry: &Entry, operatio
     // The present password proves a new one without a session.
     let may_be_proven = matches!(operation, Operation::SetPassword(_))
         || credentials::has_devices(chat, user)
-        || operation.facts().for_tokens && chat.programs.tokens().any(|token| token.user() == user);
+        || operation.facts().for_tokens && chat.programs.tokens_of(user).next().is_some();
     !may_be_proven
 }
 

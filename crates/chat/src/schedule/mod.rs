@@ -33,6 +33,8 @@ pub struct Schedule {
     all: BTreeMap<(Index, Index), Scheduled>,
     /// Those that were not returned, by time, entry and author.
     queue: BTreeSet<(WallTime, Index, Index)>,
+    /// By conversation, author and entry.
+    by_conversation: BTreeSet<(ConversationId, Index, Index)>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -77,6 +79,7 @@ impl Schedule {
 fn end_scheduled(chat: &mut ChatState, author: Index, entry: Index, kept: &[FileId]) {
     let Some(ended) = chat.schedule.all.remove(&(author, entry)) else { return };
     chat.schedule.queue.remove(&(ended.at, entry, author));
+    chat.schedule.by_conversation.remove(&(ended.conversation, author, entry));
     chat.erasures.push(ErasableData::Text(entry));
     for file in ended.files.into_iter().filter(|file| !kept.contains(file)) {
         files::end_held_upload(chat, file);
@@ -132,10 +135,9 @@ pub(crate) fn forget_user_in_schedule(chat: &mut ChatState, user: Index) {
 }
 
 fn forget_channel_in_schedule(chat: &mut ChatState, channel: Index) {
-    let there =
-        chat.schedule.all.iter().filter(|(_, it)| it.conversation == ConversationId::Channel(channel));
-    let keys: Vec<_> = there.map(|(key, _)| *key).collect();
-    for (author, entry) in keys {
+    let channel = ConversationId::Channel(channel);
+    let there = chat.schedule.by_conversation.range((channel, 0, 0)..=(channel, Index::MAX, Index::MAX));
+    for (_, author, entry) in there.copied().collect::<Vec<_>>() {
         if chat.cluster.rules().returns_messages_of_deleted_channels() {
             address_to_author(chat, author, entry);
         } else {
@@ -147,7 +149,9 @@ fn forget_channel_in_schedule(chat: &mut ChatState, channel: Index) {
 /// Returns a message whose channel is deleted. As a note to its author, it needs no channel to be shown, changed or backed up.
 fn address_to_author(chat: &mut ChatState, author: Index, entry: Index) {
     if let Some(scheduled) = chat.schedule.all.get_mut(&(author, entry)) {
+        chat.schedule.by_conversation.remove(&(scheduled.conversation, author, entry));
         scheduled.conversation = ConversationId::User(author);
+        chat.schedule.by_conversation.insert((scheduled.conversation, author, entry));
         scheduled.refusal = Some(Refusal::ChannelDeleted);
     }
     return_scheduled(chat, author, entry, Refusal::ChannelDeleted);

@@ -1,6 +1,6 @@
 //! The ids of ended sessions or of used invitations. A clock that is set back must not revive them.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use papo_protocol::clock::WallTime;
 use serde::{Deserialize, Serialize};
@@ -12,6 +12,7 @@ const EXPIRED: usize = 256;
 pub(crate) struct SpentIds {
     /// When each one expires.
     until: BTreeMap<u64, WallTime>,
+    by_end: BTreeSet<(WallTime, u64)>,
     expired: VecDeque<u64>,
 }
 
@@ -28,12 +29,21 @@ impl SpentIds {
 
     /// Returns false if it [has](Self::has) the id already.
     pub(crate) fn insert(&mut self, id: u64, until: WallTime) -> bool {
-        self.until.insert(id, until).is_none()
+        let before = self.until.insert(id, until);
+        if let Some(before) = before {
+            self.by_end.remove(&(before, id));
+        }
+        self.by_end.insert((until, id));
+        before.is_none()
     }
 
     pub(crate) fn expire(&mut self, now: WallTime) {
-        self.expired.extend(self.until.iter().filter(|(_, until)| **until <= now).map(|(id, _)| id));
+        let due: BTreeSet<_> =
+            self.by_end.extract_if(..=(now, u64::MAX), |_| true).map(|(_, id)| id).collect();
+        for id in due {
+            self.until.remove(&id);
+            self.expired.push_back(id);
+        }
         self.expired.drain(..self.expired.len().saturating_sub(EXPIRED));
-        self.until.retain(|_, until| *until > now);
     }
 }

@@ -4,6 +4,7 @@ mod alone;
 mod chat;
 mod founding;
 mod honesty;
+mod indexes;
 mod leadership;
 mod order;
 mod snapshots;

@@ -11,12 +11,15 @@ use serde_json::json;
 
 use crate::accounts::directory::is_same_address;
 use crate::descriptions::reads::accounts::{account_fits, fitting_accounts};
+use crate::invitations::people_with_accounts as people;
 use crate::matching::identify::Source;
-use crate::matching::{are_duplicates, candidate, direct_duplicates, identify_account, people};
+use crate::matching::{
+    are_duplicates, candidate, direct_duplicates, duplicates_among, identify_account, possible_duplicates,
+};
 use crate::tests::support::{Chat, name};
 use crate::{ChatState, Claims, Identification, identify};
 
-const USERS: [&str; 5] = ["ana", "bia", "caio", "davi", "eva"];
+const USERS: [&str; 5] = ["ana", "bia", "caio", "ana-2", "bia7"];
 /// They serve as addresses, user names and ids, and some differ only in case.
 const TEXTS: [&str; 7] = ["a@x.org", "A@X.org", "b@x.org", "straße@x.org", "STRASSE@x.org", "bia", "ANA"];
 
@@ -80,6 +83,7 @@ fn check_filters(chat: &ChatState, text: &str) {
 }
 
 fn check_duplicates(chat: &ChatState) {
+    assert_eq!(possible_duplicates(chat), duplicates_among(chat, people(chat)));
     for user in people(chat) {
         let scanned: BTreeSet<_> = people(chat).filter(|other| are_duplicates(chat, user, *other)).collect();
         assert_eq!(direct_duplicates(chat, user).collect::<BTreeSet<_>>(), scanned);

@@ -1,5 +1,6 @@
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
+use std::sync::Arc;
 
 use papo_protocol::accounts::roles::OPERATOR;
 use papo_protocol::clock::{WallTime, timestamp};
@@ -32,12 +33,8 @@ impl QueryRule for Audit {
         };
         let filter = Filter {
             reader,
-            is_readable: chat
-                .channels
-                .channel_names()
-                .listed()
-                .map(|id| (id, chat.channels.may_oversee(reader, id)))
-                .collect(),
+            publicity: Arc::clone(&chat.channels.indexes.publicity),
+            joined: chat.channels.channels_of(reader).collect(),
             actor: self.actor.as_ref().map(user).transpose()?.or(self.actor_number),
             person: self.person.as_ref().map(user).transpose()?.or(self.person_number),
             channel: self.channel.as_ref().map(channel).transpose()?.or(self.channel_number),
@@ -60,8 +57,10 @@ impl QueryRule for Audit {
 /// An [`Audit`] with ids.
 struct Filter {
     reader: Index,
-    /// For each channel that exists.
-    is_readable: BTreeMap<Index, bool>,
+    /// Whether each channel that exists is public.
+    publicity: Arc<BTreeMap<Index, bool>>,
+    /// The channels of the reader.
+    joined: BTreeSet<Index>,
     actor: Option<Index>,
     person: Option<Index>,
     channel: Option<Index>,
@@ -89,6 +88,11 @@ impl Filter {
         (found, next)
     }
 
+    /// `None` for a deleted channel.
+    fn is_readable(&self, channel: Index) -> Option<bool> {
+        Some(*self.publicity.get(&channel)? || self.reader == OPERATOR || self.joined.contains(&channel))
+    }
+
     fn admit(&self, tables: &dyn Tables, index: Index, act: Act) -> Option<Found> {
         if self.action.is_some_and(|it| it != act.action) || self.person.is_some_and(|it| it != act.user) {
             return None;
@@ -100,10 +104,10 @@ impl Filter {
         let channels: Vec<_> = match entry.payload.operation() {
             Some(Operation::CreateInvitationLink(link)) => {
                 let channels = link.guest_of.iter().flatten().map(|channel| channel.id(index));
-                channels.filter(|id| self.is_readable.get(id) == Some(&true)).collect()
+                channels.filter(|id| self.is_readable(*id) == Some(true)).collect()
             }
             _ if act.channel == 0 => Vec::new(),
-            _ if self.is_readable.get(&act.channel).copied().unwrap_or(knew) => vec![act.channel],
+            _ if self.is_readable(act.channel).unwrap_or(knew) => vec![act.channel],
             _ if concerns_everybody(act) => Vec::new(),
             _ => return None,
         };

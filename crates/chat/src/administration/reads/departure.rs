@@ -17,7 +17,8 @@ impl QueryRule for Departure {
         let owns = |channel| channels::owner_of(chat, channel) == Some(user);
         let next_owner = |channel| channels::owner_after(chat, user, channel).map(name);
         let mut handover = Handover::default();
-        for id in chat.channels.channel_names().listed().filter(|id| owns(*id)) {
+        let owned: Vec<_> = channels::owned_by(chat, user).collect();
+        for &id in &owned {
             if chat.channels.may_oversee(reader, id) {
                 let to = next_owner(id);
                 let abandoned = to.is_none() && !chat.channels.may_read(None, id);
@@ -30,7 +31,8 @@ impl QueryRule for Departure {
                 handover.hidden_channels += 1;
             }
         }
-        for token in chat.programs.tokens() {
+        let hooks = owned.iter().flat_map(|id| chat.channels.hook_ids(*id));
+        for token in chat.programs.tokens_among(chat.programs.token_ids_of(user).chain(hooks)) {
             match token.channel() {
                 Some(id) if (token.author() == user || owns(id)) && chat.channels.may_oversee(reader, id) => {
                     handover.hooks.push(PassedHook {
@@ -46,12 +48,7 @@ impl QueryRule for Departure {
         }
         handover.bot_tokens.sort();
         handover.bot_tokens.dedup();
-        handover.bots = chat
-            .accounts
-            .bots()
-            .filter(|bot| chat.accounts.owner_of_bot(*bot) == Some(user))
-            .map(name)
-            .collect();
+        handover.bots = chat.accounts.bots_of(user).map(name).collect();
         handover.invitation_links = invitations::open_links_of(chat, user, asker.time) as u64;
         Ok(Plan::Reply(QueryReply::Departure(Box::new(handover))))
     }

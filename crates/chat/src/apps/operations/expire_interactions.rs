@@ -11,8 +11,8 @@ impl Rule for ExpireInteractions {
             return Err(Refusal::Denied);
         }
         apps::expire_interactions_upto(chat, self.upto);
-        apps::erase_answers(chat, |answer| answer.until <= context.time);
-        apps::close_modals(chat, |view| view.is_overdue(context.time));
+        apps::erase_overdue_answers(chat, context.time);
+        apps::close_overdue_modals(chat, context.time);
         Ok(())
     }
 }

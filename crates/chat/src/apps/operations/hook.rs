@@ -25,8 +25,7 @@ impl Rule for CreateHook {
         let is_new = chat.programs.tokens.is_new(&self.digest);
         context.require(is_new && programs::may_manage_hooks(chat, context.author, channel))?;
         let purpose = Purpose::Hook(channel);
-        if !context.is_restored && chat.programs.tokens.count(|token| token.purpose == purpose) >= MAX_TOKENS
-        {
+        if !context.is_restored && programs::hooks_of(chat, channel).len() >= MAX_TOKENS {
             return Err(Refusal::TooManyTokens);
         }
         let user = programs::add_bot(chat, context, &self.name, Bot::Hook)?;

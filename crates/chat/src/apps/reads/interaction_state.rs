@@ -13,7 +13,7 @@ impl QueryRule for DescribeInteraction {
         let bot = asker.chat.accounts.user_names().display(interaction.bot).to_owned();
         let mut info = InteractionInfo { state: interaction.state, bot, errors: None, options: None };
         let reply = |info| QueryReply::DescribeInteraction(Box::new(info));
-        let Some(&kept) = asker.chat.apps.answers.get(&self.interaction) else {
+        let Some(kept) = asker.chat.apps.answers.get(self.interaction) else {
             return Ok(Plan::Reply(reply(info)));
         };
         let menu = interaction.menu.unwrap_or_default();

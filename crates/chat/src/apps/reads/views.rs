@@ -43,7 +43,7 @@ impl QueryRule for ListViews {
                 other.and_then(|other| views.home(other, me).or_else(|| views.home(me, other)))
             }
             (None, None, None) => {
-                let own = views.modals().filter(is_own).take(PAGE_ITEMS);
+                let own = views.modals_of(me).filter(is_own).take(PAGE_ITEMS);
                 return Ok(Plan::Reply(reply(own.map(|view| view_info(chat, view)).collect())));
             }
         };

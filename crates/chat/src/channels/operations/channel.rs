@@ -3,7 +3,6 @@ use papo_protocol::log::NameRef;
 use papo_protocol::operation::CreateChannel;
 use papo_protocol::{ConversationId, Refusal};
 
-use crate::channels::permissions::ChannelAccess;
 use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, channels};
@@ -17,7 +16,7 @@ impl Rule for CreateChannel {
             && chat.channels.may_read(None, channel)
         {
             let owner = if context.is_authenticated { context.author } else { 0 };
-            chat.channels.access.entry(channel).or_default().owner = owner;
+            chat.channels.set_owner(channel, owner);
             return Ok(());
         }
         // The coordinator knew whether the name was free when it appended this.
@@ -25,10 +24,10 @@ impl Rule for CreateChannel {
         let channel = context.index;
         chat.channels.names.introduce(channel, name);
         chat.channels.names.list(channel);
+        chat.channels.indexes.note_settings(channel);
         if context.is_authenticated && context.author != 0 {
-            let owner = context.author;
-            let access = ChannelAccess { owner, is_private: self.private, ..ChannelAccess::default() };
-            chat.channels.access.insert(channel, access);
+            chat.channels.set_owner(channel, context.author);
+            chat.channels.settings_mut(channel).is_private = self.private;
         }
         if self.private {
             channels::add_member(chat, context.author, channel);

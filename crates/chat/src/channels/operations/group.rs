@@ -47,7 +47,7 @@ impl Rule for CreateGroup {
             channels::admit(chat, *user, channel, context.index);
         }
         let access = ChannelAccess { is_private: true, group: Some(people), ..ChannelAccess::default() };
-        chat.channels.access.insert(channel, access);
+        *chat.channels.settings_mut(channel) = access;
         Ok(())
     }
 

@@ -38,6 +38,7 @@ impl Rule for MakePublic {
         access.is_private = false;
         access.opened_at = Some(context.index);
         chat.channels.private_topics.open_channel(channel, context.index);
+        chat.channels.indexes.note_settings(channel);
         Ok(())
     }
 }

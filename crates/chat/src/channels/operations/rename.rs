@@ -24,8 +24,7 @@ impl Rule for RenameChannel {
             Some(NameRef::ById(id)) if *id == channel => {}
             _ => return Err(Refusal::ChannelExists),
         }
-        chat.channels.access.entry(channel).or_default().title =
-            Some(ErasableText::new(context.index, &self.title));
+        chat.channels.settings_mut(channel).title = Some(ErasableText::new(context.index, &self.title));
         Ok(())
     }
 

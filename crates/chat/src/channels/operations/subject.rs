@@ -18,6 +18,7 @@ impl Rule for SetSubject {
         let channel = channels::require_writer(chat, context, &self.channel)?;
         channels::require_poster(chat, context, channel)?;
         chat.channels.subject_changed_at.insert(channel, context.index);
+        chat.channels.indexes.note_settings(channel);
         match &self.subject {
             Some(text) => chat.channels.subjects.insert(channel, ErasableText::new(context.index, text)),
             None => chat.channels.subjects.remove(&channel),

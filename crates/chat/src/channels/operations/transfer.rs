@@ -14,7 +14,7 @@ impl Rule for TransferChannel {
         if !context.is_imported && chat.cluster.rules().has_inheritance() && !channels::may_own(chat, user) {
             return Err(Refusal::Denied);
         }
-        chat.channels.access.entry(channel).or_default().owner = user;
+        chat.channels.set_owner(channel, user);
         channels::admit(chat, user, channel, context.index);
         Ok(())
     }

@@ -9,7 +9,7 @@ use crate::{ChatState, channels};
 impl Rule for UnarchiveChannel {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let channel = channels::require_moderator(chat, context, &self.channel)?;
-        chat.channels.access.entry(channel).or_default().is_archived = false;
+        chat.channels.settings_mut(channel).is_archived = false;
         Ok(())
     }
 }

@@ -11,8 +11,8 @@ const SUBJECT_BYTES: usize = 200;
 impl QueryRule for Directory {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, user) = (asker.chat, asker.user()?);
-        let readable = chat.channels.names.listed().filter(|id| chat.channels.may_read(Some(user), *id));
-        let channels = readable.map(|id| channel_seen_by(chat, user, id)).collect();
+        let channels =
+            chat.channels.readable_by(Some(user)).map(|id| channel_seen_by(chat, user, id)).collect();
         let abandoned = abandoned_channels(chat, user);
         Ok(Plan::Reply(QueryReply::Directory(Box::new(ChannelDirectory { channels, abandoned }))))
     }
@@ -44,6 +44,7 @@ pub(super) fn abandoned_channels(chat: &ChatState, user: Index) -> Vec<String> {
     if !chat.accounts.administers(user) {
         return Vec::new();
     }
-    let abandoned = chat.channels.names.listed().filter(|id| channels::may_delete_abandoned(chat, user, *id));
+    let abandoned = chat.channels.indexes.abandoned.iter().copied();
+    let abandoned = abandoned.filter(|id| channels::may_delete_abandoned(chat, user, *id));
     abandoned.map(|id| chat.channels.present_name(id)).collect()
 }

@@ -28,7 +28,7 @@ impl Rule for SetPasswordRules {
         if turns_off {
             rules.off_since = Some(context.time);
             rules.exempt.clear();
-            for user in credentials::users_with_password(chat).collect::<Vec<_>>() {
+            for user in credentials::users_with_password(chat) {
                 credentials::recheck_sessions(chat, user, context.index);
             }
         }

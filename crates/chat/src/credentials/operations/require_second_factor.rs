@@ -13,7 +13,10 @@ impl Rule for RequireSecondFactor {
             return Err(Refusal::SecondFactorRequired);
         }
         chat.credentials.second_factors.is_required = !self.remove;
-        for user in chat.accounts.user_names().listed().collect::<Vec<_>>() {
+        if self.remove {
+            return Ok(());
+        }
+        for user in credentials::users_with_password(chat) {
             credentials::bar_without_second_factor(chat, user, context.index);
         }
         Ok(())

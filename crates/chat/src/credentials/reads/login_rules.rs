@@ -7,11 +7,8 @@ use crate::query::{Asker, Plan, QueryRule};
 impl QueryRule for LoginRules {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let chat = asker.chat;
-        let lacking = || {
-            credentials::users_with_password(chat)
-                .filter(|user| !chat.credentials.has_identity(*user))
-                .count()
-        };
+        let with_password = &chat.accounts.indexes.with_password;
+        let lacking = || with_password.len() - chat.credentials.identities.count_among(with_password);
         Ok(Plan::Reply(QueryReply::LoginRules(Box::new(PasswordRules {
             guarded: credentials::guards_passwords(chat),
             off: !chat.credentials.allows_password(None),

@@ -8,7 +8,8 @@ use crate::{credentials, programs};
 impl QueryRule for ReadTokens {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, user) = (asker.chat, asker.user.unwrap_or(OPERATOR));
-        let listed = || chat.programs.tokens().filter(|token| programs::may_manage_token(chat, user, token));
+        let tokens = programs::managed_tokens(chat, user);
+        let listed = || tokens.iter();
         let ids = listed().filter(|token| token.only_reads).map(|token| token.digest.id()).collect();
         let paused = listed()
             .filter(|token| credentials::is_token_paused(chat, token, asker.time))

@@ -1,8 +1,8 @@
 use papo_protocol::Refusal;
 use papo_protocol::query::{HandleInfo, HandleList, ListHandles, QueryReply};
 
-use crate::handles;
 use crate::query::{Asker, Plan, QueryRule};
+use crate::{channels, handles};
 
 impl QueryRule for ListHandles {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
@@ -14,9 +14,7 @@ impl QueryRule for ListHandles {
             HandleInfo {
                 handle: chat.accounts.user_names().display(handle).to_owned(),
                 channel: is_shown.then(|| chat.channels.channel_names().display(channel).to_owned()),
-                members: is_shown.then(|| {
-                    chat.channels.members(channel).filter(|it| !chat.accounts.is_removed(*it)).count()
-                }),
+                members: is_shown.then(|| channels::count_active_members(chat, channel)),
                 joined: chat.channels.is_member(user, channel),
                 by: author.map(|author| chat.accounts.user_names().display(*author).to_owned()),
             }

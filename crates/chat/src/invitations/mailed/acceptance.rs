@@ -176,6 +176,7 @@ pub(crate) fn accept_mail(chat: &mut ChatState, entry: Index, user: Index, gets_
         chat.invitations.mailed.of_invitee(mail.invitee).map(|(id, mail)| (id, mail.link)).collect();
     for (id, link) in all {
         chat.invitations.mailed.accepted.insert(id.entry, Acceptance { user, used: entry, address: entry });
+        chat.invitations.mailed.accepted_by_user.insert(user, id.entry);
         // A guest can still add the channels of another link.
         if !chat.channels.is_guest(user) || link.is_none() || link == mail.link {
             invitations::end_mailed_invitation(chat, id);
@@ -200,7 +201,10 @@ pub fn invitation_to_revoke(chat: &ChatState, author: Index, user: Index) -> Opt
     if author != user && !chat.accounts.may_give_away(author, user) {
         return None;
     }
-    let mut mails = chat.invitations.mailed.by_mail.iter();
+    let all = &chat.invitations.mailed;
+    let entries = all.by_address.find_like(&chat.accounts.indexes.shortlist, user);
+    let mut mails =
+        entries.into_iter().filter_map(|entry| all.by_mail.get_key_value(&MailId::of_newcomer(entry)));
     let (id, _) = mails.find(|(id, mail)| match addressee(chat, id.entry, mail) {
         Identification::Proven(account) | Identification::Doubtful(account, _) => account == user,
         Identification::Known(_) | Identification::Stranger => false,
@@ -209,9 +213,11 @@ pub fn invitation_to_revoke(chat: &ChatState, author: Index, user: Index) -> Opt
 }
 
 pub(crate) fn forget_accepted_mails(chat: &mut ChatState, user: Index) {
-    let accepted = chat.invitations.mailed.accepted.extract_if(.., |_, acceptance| acceptance.user == user);
-    for (entry, _) in accepted.collect::<Vec<_>>() {
-        invitations::end_mailed_invitation(chat, MailId::of_newcomer(entry));
+    for entry in chat.invitations.mailed.accepted_by_user.take(user) {
+        if chat.invitations.mailed.accepted.get(&entry).is_some_and(|acceptance| acceptance.user == user) {
+            chat.invitations.mailed.accepted.remove(&entry);
+            invitations::end_mailed_invitation(chat, MailId::of_newcomer(entry));
+        }
     }
 }
 

@@ -49,6 +49,7 @@ impl Rule for CreateInvitationLink {
             mailed_by: BTreeSet::new(),
             holders: BTreeSet::new(),
         };
+        chat.invitations.issuers.insert(author);
         chat.invitations.links.entry(self.id).or_insert(link);
         Ok(())
     }

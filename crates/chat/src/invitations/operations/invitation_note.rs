@@ -30,6 +30,7 @@ impl Rule for NoteInvitation {
             has_ended: false,
             outgoing,
         };
+        chat.invitations.issuers.insert(context.author);
         chat.invitations.notes.insert(context.index, note);
         Ok(())
     }

@@ -18,7 +18,7 @@ impl Rule for RevokeToken {
             // A backup lacks the tokens that had ended.
             return if context.is_restored { Ok(()) } else { Err(Refusal::NoSuchToken) };
         }
-        programs::revoke_tokens(chat, |token| token.digest.id() == self.id);
+        programs::revoke_tokens(chat, [self.id].into());
         accounts::note_person(chat, context.author);
         Ok(())
     }

@@ -23,7 +23,7 @@ impl Rule for CreateToken {
         if !context.is_restored {
             // Everybody may speak for a name without a password.
             chat.accounts.require_protected(user)?;
-            if chat.programs.tokens.count(|token| token.user == user) >= MAX_TOKENS {
+            if chat.programs.tokens_of(user).count() >= MAX_TOKENS {
                 return Err(Refusal::TooManyTokens);
             }
         }

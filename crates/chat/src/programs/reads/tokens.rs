@@ -18,18 +18,13 @@ impl QueryRule for Tokens {
                 Some(_) => return Err(Refusal::Denied),
                 None => None,
             };
-        let is_wanted = |token: &&Token| match token.purpose {
-            Purpose::Hook(of) if channel.is_some() => channel == Some(of),
-            Purpose::Hook(_) => {
-                user == OPERATOR || self.hooks && programs::may_manage_token(chat, user, token)
-            }
-            Purpose::Account(_) => {
-                channel.is_none() && !self.hooks && programs::may_manage_token(chat, user, token)
-            }
+        let mut tokens = match channel {
+            Some(channel) => programs::hooks_of(chat, channel),
+            None if self.hooks => programs::managed_hooks(chat, user),
+            None => programs::managed_tokens(chat, user),
         };
-        let mut tokens: Vec<_> = chat.programs.tokens.by_id.values().filter(is_wanted).collect();
         tokens.sort_by_key(|token| token.entry);
-        let bots = chat.accounts.bots().filter(|bot| programs::may_manage_bot(chat, user, *bot));
+        let bots = programs::managed_bots(chat, user).into_iter();
         Ok(Plan::Reply(QueryReply::Tokens(Box::new(TokenList {
             tokens: tokens.into_iter().map(|token| describe(chat, token)).collect(),
             bots: bots.map(|bot| chat.accounts.user_names().display(bot).to_owned()).collect(),

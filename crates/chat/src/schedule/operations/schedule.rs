@@ -79,6 +79,7 @@ impl Rule for ScheduleMessage {
         if new.refusal.is_none() {
             chat.schedule.queue.insert((new.at, index, author));
         }
+        chat.schedule.by_conversation.insert((new.conversation, author, index));
         chat.schedule.all.insert((author, index), new);
         chat.note(Change::Scheduled { user: author });
         Ok(())

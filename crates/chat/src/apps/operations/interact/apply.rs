@@ -92,7 +92,7 @@ pub(super) fn submit_view(
         return Err(Refusal::ViewChanged);
     }
     apps::add_interaction(chat, context, interaction_of(request, chat, context)?);
-    apps::erase_answers(chat, |answer| answer.view == Some(id));
+    apps::erase_answers_in(chat, id);
     if let Some(view) = chat.apps.views.get_mut(id) {
         view.submission = Some(context.index);
         view.content.problem = None;

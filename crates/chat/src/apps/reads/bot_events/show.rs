@@ -95,7 +95,8 @@ fn event(
         None => {}
     }
     if matches!(kind, Kind::RunCommand | Kind::Press) {
-        let (_, interaction) = chat.apps.waiting_for(bot).find(|(index, _)| *index == entry.index)?;
+        let interaction =
+            chat.apps.interaction_for(bot, entry.index).ok().filter(|_| chat.apps.is_waiting(entry.index))?;
         // Whoever has been deactivated meanwhile must not act any more.
         if chat.accounts.is_removed(interaction.user) {
             return None;
