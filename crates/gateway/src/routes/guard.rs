@@ -34,10 +34,14 @@ static POLICY: LazyLock<String> = LazyLock::new(|| {
     )
 });
 
+/// JSON loads nothing. The page's policy would be half of the API's usual answer.
+const JSON_POLICY: &str = "default-src 'none'; frame-ancestors 'none'";
+
 /// The headers of every response that does not set them itself.
-fn default_headers() -> [(HeaderName, &'static str); 5] {
+fn default_headers(response: &Response) -> [(HeaderName, &'static str); 5] {
+    let is_json = response.headers().get(header::CONTENT_TYPE).is_some_and(|it| it == "application/json");
     [
-        (header::CONTENT_SECURITY_POLICY, POLICY.as_str()),
+        (header::CONTENT_SECURITY_POLICY, if is_json { JSON_POLICY } else { POLICY.as_str() }),
         (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
         (header::REFERRER_POLICY, "no-referrer"),
         (HeaderName::from_static("cross-origin-opener-policy"), "same-origin"),
@@ -119,7 +123,7 @@ pub(super) async fn check(
     if let Some(source) = event_source {
         response = source.keep_trying(response).await;
     }
-    for (name, value) in default_headers() {
+    for (name, value) in default_headers(&response) {
         response.headers_mut().entry(name).or_insert(HeaderValue::from_static(value));
     }
     if pins_https {
