@@ -177,7 +177,7 @@ test('a page that comes back checks all its lists in one request, and keeps thos
   assert.deepEqual([page.open('handles').length, page.open('features').length], [1, 1]);
 });
 
-test('a page that comes back checks people, members and ids only within the next minute, but at once when it is shown again', async () => {
+test('a page that comes back checks people, members and ids only within the next minute, but at once after other gaps', async () => {
   const page = await open();
   const checks = ['people_updates', 'about', 'ids'];
   const asked = () => checks.filter((service) => page.open(service).length);
@@ -200,8 +200,22 @@ test('a page that comes back checks people, members and ids only within the next
   await page.wait(1000);
   assert.deepEqual(asked(), checks);
 
-  await answerAll();
-  page.client.wake();
-  await page.wait(0);
-  assert.deepEqual(asked(), checks);
+  for (const causeGap of [() => page.client.wake(), () => page.gateway.tell({ event: 'caught_up', index: 110 })]) {
+    await answerAll();
+    causeGap();
+    await page.wait(0);
+    assert.deepEqual(asked(), checks);
+  }
+});
+
+test('the pages of a large chat do not all check their lists at the moment when the team changes', async () => {
+  const page = await open();
+  const fetches = [];
+  page.client.renewals.add({ renew: () => fetches.push('team'), on: ['team'] });
+  Math.random = () => 0.5;
+  page.gateway.tell({ event: 'team_changed' }, { event: 'team_changed' });
+  await page.wait(2900);
+  assert.deepEqual(fetches, []);
+  await page.wait(100);
+  assert.deepEqual(fetches, ['team']);
 });

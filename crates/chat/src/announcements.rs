@@ -26,6 +26,9 @@ impl Live {
                 chat.channels.channel_names().display(channel).to_owned(),
             )
         };
+        self.signals
+            .notices
+            .extend(channels::abandoned_topics(chat, update.index).map(|topic| (topic, update.index)));
         for change in &update.changes {
             match *change {
                 Change::Arrived { user, channel: id } if chat.channels.channel_names().is_listed(id) => {

@@ -138,6 +138,15 @@ pub(crate) fn notice_topics(
     notices.map(move |notice| topic_set_at(chat, of, notice.topic_set_at))
 }
 
+/// The topics on which the members of channels must hear that the entry `index` has moved those channels.
+pub(crate) fn abandoned_topics(chat: &ChatState, index: Index) -> impl Iterator<Item = ConversationTopic> {
+    [&chat.channels.private_topics, &chat.channels.passes]
+        .into_iter()
+        .flat_map(move |it| it.notices.iter().rev().take_while(move |notice| notice.index >= index))
+        .filter(move |notice| notice.index == index && matches!(notice.of, ConversationId::Channel(_)))
+        .map(|notice| topic_set_at(chat, notice.of, notice.topic_set_at))
+}
+
 /// The topics of conversations with activity after `since`, each with the index of the last activity,
 /// most recent first. At most 1024 of them. Runs in time proportional to the output.
 ///

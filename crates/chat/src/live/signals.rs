@@ -26,7 +26,7 @@ impl Signals {
     }
 
     /// Returns the tips that cannot wait for their turn: until it gets one, a gateway passes on public channels to somebody
-    /// who has lost them.
+    /// who has lost them, and gets no messages of a private channel whose topic has changed.
     pub fn take_notices(&mut self) -> Vec<(ConversationTopic, Index)> {
         std::mem::take(&mut self.notices)
     }

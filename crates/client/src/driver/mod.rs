@@ -39,6 +39,10 @@ const READERS: usize = 32;
 const CARE: Duration = Duration::from_secs(1);
 /// The time between the syncs of two sessions after an election. A gateway has thousands, which must not all ask at once.
 const BETWEEN_CHECKS: Duration = Duration::from_millis(4);
+/// The time between two sessions that fetch what a tip has revealed, and the longest time for all of them. When a private channel loses a
+/// member, all others must fetch its new topic. If they did so at once, every message would wait for that.
+const BETWEEN_GAPS: Duration = Duration::from_millis(8);
+const ALL_GAPS: Duration = Duration::from_secs(1);
 /// How long a new connection to a proxy gets to take effect, and the time between two sessions that then make up for lost signals.
 const SUBSCRIBING: Duration = Duration::from_secs(1);
 const BETWEEN_CATCH_UPS: Duration = Duration::from_millis(20);
@@ -203,8 +207,9 @@ impl<N: Net> Driver<N> {
                 }
             }
             Publication::Tip(tip) => {
-                for id in followers {
-                    self.with(id, |session| session.tip(now, &tip))?;
+                let between = BETWEEN_GAPS.min(ALL_GAPS / readers.max(1) as u32);
+                for (place, id) in (0..).zip(followers) {
+                    self.with(id, |session| session.tip_after(now, &tip, between * place))?;
                 }
             }
             Publication::Signal(_, signal) => {

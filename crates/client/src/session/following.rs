@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use papo_protocol::clock::{Now, WallTime};
+use papo_protocol::clock::{Instant, Now, WallTime};
 use papo_protocol::log::{Index, Name};
 use papo_protocol::operation::{Login, OperationReply};
 use papo_protocol::wire::Service;
@@ -49,6 +49,15 @@ pub(super) struct Account {
     pub(super) written: BTreeMap<Index, String>,
     /// Why the chat has rejected the session, until the application is told.
     pub(super) rejection: Option<Box<Failure>>,
+    pub(super) postponed_tip: Option<Box<PostponedTip>>,
+}
+
+/// The highest of the tips that have revealed a gap, and count only from `due` on.
+#[derive(Debug)]
+pub(super) struct PostponedTip {
+    pub(super) due: Instant,
+    pub(super) of: ConversationName,
+    pub(super) index: Index,
 }
 
 impl Account {
@@ -72,6 +81,15 @@ impl Account {
     fn remove_topic(&mut self, of: &ConversationName) -> Option<ConversationTopic> {
         let place = self.topics.binary_search_by(|topic| topic.of.cmp(of)).ok()?;
         Some(self.topics.remove(place))
+    }
+
+    pub(super) fn postpone_tip(&mut self, due: Instant, of: &ConversationName, index: Index) {
+        let tip =
+            self.postponed_tip.get_or_insert_with(|| Box::new(PostponedTip { due, of: of.clone(), index }));
+        tip.due = tip.due.min(due);
+        if index > tip.index {
+            (tip.of, tip.index) = (of.clone(), index);
+        }
     }
 
     pub(super) fn heard(&mut self, index: Index) {
@@ -119,6 +137,7 @@ impl Session {
             overdue: None,
             written: saved.written,
             rejection: None,
+            postponed_tip: None,
         });
         self.progressed = true;
         self.sync(now);

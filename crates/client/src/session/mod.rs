@@ -341,11 +341,18 @@ impl Session {
 
     /// Handles the last index of a subscribed topic.
     pub fn tip(&mut self, now: Now, tip: &Tip) {
+        self.tip_after(now, tip, Duration::ZERO);
+    }
+
+    /// The same, but a gap that it reveals is fetched only after `delay`, as if the tip had come that much later.
+    pub fn tip_after(&mut self, now: Now, tip: &Tip, delay: Duration) {
         let Some(account) = &mut self.account else { return };
         self.clock = self.clock.receive(tip.clock);
         self.pulse.delivered(now.instant);
         self.seen = self.seen.max(tip.index);
-        if account.stream.tip(&tip.of.of, tip.index) {
+        if !delay.is_zero() && account.stream.would_hold(&tip.of.of, tip.index) {
+            account.postpone_tip(now.instant + delay, &tip.of.of, tip.index);
+        } else if account.stream.tip(&tip.of.of, tip.index) {
             self.catch_up(now);
         }
     }
@@ -387,6 +394,12 @@ impl Session {
         if self.catch_up_due.take_if(|due| *due <= now.instant).is_some() {
             self.catch_up(now);
         }
+        if let Some(account) = &mut self.account
+            && let Some(tip) = account.postponed_tip.take_if(|tip| tip.due <= now.instant)
+            && account.stream.tip(&tip.of, tip.index)
+        {
+            self.catch_up(now);
+        }
         for due in self.calls.due(now.instant) {
             match due {
                 Due::Resend(id) => self.send(now, id),
@@ -419,7 +432,8 @@ impl Session {
             .filter(|account| account.sync.is_none())
             .map(|_| self.pulse.sync_at(timing));
         let late = self.waiting.iter().map(|waiting| waiting.deadline).min();
-        [self.calls.next(), self.pulse.lost_at(timing), sync, late, self.progress_due, self.catch_up_due]
+        let tip = self.account.as_ref().and_then(|account| Some(account.postponed_tip.as_ref()?.due));
+        [self.calls.next(), self.pulse.lost_at(timing), sync, late, tip, self.progress_due, self.catch_up_due]
             .into_iter()
             .flatten()
             .min()

@@ -249,13 +249,22 @@ impl Stream {
         if first { DeliveryEffect::Gap } else { DeliveryEffect::Nothing }
     }
 
-    /// Handles the last index of a topic. Returns whether it reveals a new gap.
-    pub(super) fn tip(&mut self, of: &ConversationName, index: Index) -> bool {
+    /// Whether [`Stream::tip`] would reveal a new gap.
+    pub(super) fn would_hold(&self, of: &ConversationName, index: Index) -> bool {
+        !self.holding && self.lacks(of, index)
+    }
+
+    fn lacks(&self, of: &ConversationName, index: Index) -> bool {
         // On the inbox, a tip that is no record says that the user's channels have changed. Only a page brings that, even if later
         // records were shown.
         let is_notice =
             matches!(of, ConversationName::User(_)) && index > self.complete && !self.inbox.contains(&index);
-        let missing = self.topics.get(of).is_some_and(|last| index > *last || is_notice);
+        self.topics.get(of).is_some_and(|last| index > *last || is_notice)
+    }
+
+    /// Handles the last index of a topic. Returns whether it reveals a new gap.
+    pub(super) fn tip(&mut self, of: &ConversationName, index: Index) -> bool {
+        let missing = self.lacks(of, index);
         let first = missing && !self.holding;
         self.holding |= missing;
         if missing && !self.held.contains_key(&index) {

@@ -26,6 +26,8 @@ import { lifetimeOf, spreadFor, staggered } from './long-lists.js';
 const ROUTINE = { every: 60_000, isCostly: true };
 /** How often a screen fetches what no signal announces, in milliseconds. */
 const WHILE_SHOWN = 5000;
+/** All pages hear together that the team has changed, but a new handle must call soon. So they take only this share of the usual spread. */
+const TEAM_SPREAD = 1 / 10;
 
 /** The copies that a page has for as long as it is open. @param {Client} client @returns {Copy[]} */
 function copiesOf(client) {
@@ -81,6 +83,9 @@ export class Renewals {
   #copies = new Set();
   /** Whether the page has caught up once, which starts the timers. */
   #hasBegun = false;
+  /** Whether the page was replacing a lost connection at the last event. */
+  #wasReturning = false;
+  #announceTeamWithin = staggered(() => this.announce('team'));
   #client;
 
   /** @param {Client} client which has all its parts already */
@@ -106,14 +111,19 @@ export class Renewals {
 
   /** @param {ChatEvent} event any event of the connection */
   hear(event) {
-    if (event.event === 'caught_up') {
-      if (this.#hasBegun) return this.announce('gap', 'return');
+    if (event.event === 'caught_up' && !this.#hasBegun) {
       this.#hasBegun = true;
       for (const copy of this.#copies) this.#repeat(copy);
     }
+    const { connection, people } = this.#client;
+    const isBack = this.#wasReturning;
+    this.#wasReturning = connection.isReturning;
     // `caught_up` follows in a moment, and renews everything.
-    if (!this.#hasBegun || this.#client.connection.isReturning) return;
-    this.announce(...topicsOf(event, this.#client).filter((topic) => typeof topic === 'string'));
+    if (!this.#hasBegun || connection.isReturning) return;
+    const spread = spreadFor(people.size);
+    if (isBack) this.announce('gap', 'return');
+    else if (event.event === 'team_changed' && spread) this.#announceTeamWithin(spread * TEAM_SPREAD);
+    else this.announce(...topicsOf(event, this.#client).filter((topic) => typeof topic === 'string'));
   }
 
   /** Renews the copies that these topics outdate. @param {...Topic} topics */

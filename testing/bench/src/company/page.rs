@@ -44,6 +44,7 @@ enum Timer {
     /// A copy is fetched again.
     Renew(&'static str),
     Routine,
+    Team,
     Wanted,
     /// Waits for the phase in which the page is reloaded.
     Reload,
@@ -208,6 +209,7 @@ impl Page {
             "message" | "happened" => self.hear_record(&event),
             "person" if event.user == person(self.person) => self.renew_after(Occasion::Account),
             "person" => self.hear_person(event.user),
+            "team_changed" => self.after_spread_by(10, Timer::Team),
             "error" | "session_rejected" => self.play.fail(text.to_owned()),
             _ => self.hear_answer(&event),
         }
@@ -258,9 +260,9 @@ impl Page {
     }
 
     fn catch_up(&mut self) {
+        let is_back = std::mem::replace(&mut self.has_begun, true) && self.caught_up.is_none();
         self.caught_up.get_or_insert_with(Instant::now);
         self.attempts = 0;
-        let is_back = std::mem::replace(&mut self.has_begun, true);
         self.renew_after(if is_back { Occasion::Return } else { Occasion::CaughtUp });
         if self.acquaintances.is_some() && !self.is_fresh && !self.play.release.has_renewals() {
             self.fetch(&AFTER_LOGIN);
@@ -450,6 +452,7 @@ impl Page {
                     }
                 }
                 Timer::Renew(copy) => self.renew(copy),
+                Timer::Team => self.renew_after(Occasion::Team),
                 Timer::Routine => {
                     self.after(self.routine(), timer);
                     if self.caught_up.is_some() {
@@ -672,9 +675,14 @@ impl Page {
 
     /// Starts a timer that ends at another moment on each page, as `spreadFor` in `long-lists.js` has it.
     fn after_spread(&mut self, timer: Timer) {
+        self.after_spread_by(1, timer);
+    }
+
+    /// The same within one part in so many of that time.
+    fn after_spread_by(&mut self, parts: u32, timer: Timer) {
         let delay =
             if self.known_people > SHORT_LIST { self.random.usize(..6 * self.known_people) } else { 0 };
-        self.after(Duration::from_millis(delay as u64), timer);
+        self.after(Duration::from_millis(delay as u64) / parts, timer);
     }
 
     /// Asks for each of these reads, as `throttle.js` does: never twice at a time, and with a pause after each answer.

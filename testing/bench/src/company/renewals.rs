@@ -7,9 +7,9 @@ use super::release::Release;
 pub(super) enum Occasion {
     /// A connection has logged in.
     Login,
-    /// Its first connection has caught up.
+    /// Its first connection has caught up, or any connection after a gap.
     CaughtUp,
-    /// A later one has.
+    /// A later connection has caught up.
     Return,
     /// Its tab is shown again.
     Shown,
@@ -17,6 +17,8 @@ pub(super) enum Occasion {
     Person,
     /// An account was deleted.
     Deletion,
+    /// The team or its list of channels has changed.
+    Team,
     /// Its own account has changed.
     Account,
     /// Its user has joined or left a channel.
@@ -72,6 +74,7 @@ impl Renewals {
                     "notices",
                 ],
             ),
+            Occasion::Team => (vec!["team", "retention_policy", "handles", "apps"], &["directory", "about"]),
             Occasion::Account => (vec!["people", "apps", "notices"], &[]),
             Occasion::Memberships => (vec!["retention_policy", "handles", "preferences", "sidebar"], &[]),
             Occasion::Reach => (vec!["people", "directory", DELETED_ACCOUNTS, "apps"], &[]),
@@ -86,6 +89,7 @@ impl Renewals {
             Occasion::CaughtUp | Occasion::Return => ([&LISTS[..], &["ids", "about"]].concat(), &[]),
             Occasion::Shown => ([&["people"], &LISTS[..], &AFTER_LOGIN].concat(), &[]),
             Occasion::Person | Occasion::Deletion => (Vec::new(), &["people"]),
+            Occasion::Team => (vec!["team", "handles", "apps"], &[]),
             Occasion::Account => (vec!["people", "notices"], &[]),
             Occasion::Memberships => (vec!["retention_policy", "handles"], &[]),
             Occasion::Reach => (vec!["people", "directory"], &[]),

@@ -1,10 +1,11 @@
 //! The name and the picture of the team, and the copies on its devices.
 
+use papo_chat::channels;
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::TIME;
 use papo_protocol::log::Name;
 use papo_protocol::operation::{OperationHandler, SetTeamName};
-use papo_protocol::{Refusal, Signal};
+use papo_protocol::{ConversationId, Refusal, Signal};
 use serde_json::json;
 
 fn team() -> MemoryChat {
@@ -114,4 +115,24 @@ fn a_burst_of_changes_is_not_signalled_to_each_onlooker_one_by_one() {
     let signals = chat.live.signals.take_signals();
     let count = signals.iter().filter(|(_, signal)| *signal == Signal::TeamChanged).count();
     assert!((1..=1001).contains(&count), "{count}");
+}
+
+#[test]
+fn the_members_of_a_private_channel_hear_at_once_that_its_topic_has_changed() {
+    for service in ["remove", "deactivate"] {
+        let mut chat = team();
+        chat.invite("caio", false);
+        let channel = chat.must("ana", "channel", json!({"channel": "cofre", "private": true}));
+        chat.must("ana", "invite", json!({"channel": "cofre", "user": "caio"}));
+        let before = channels::topic(&chat.state, ConversationId::Channel(channel));
+        let index = chat.must("ana", service, json!({"channel": "cofre", "user": "caio"}));
+        let removal = chat.accepted.len() - 1;
+        chat.must("ana", "team_name", json!({"name": "Obras"}));
+        let mut notices = |update: usize| {
+            chat.live.announce(&chat.state, &chat.accepted[update]);
+            chat.live.signals.take_notices()
+        };
+        assert!(notices(removal).contains(&(before, index)), "{service}");
+        assert_eq!(notices(removal + 1), []);
+    }
 }

@@ -119,6 +119,21 @@ fn a_lost_last_message_is_found_by_its_tip() {
 }
 
 #[test]
+fn a_postponed_tip_holds_nothing_up_until_its_turn_which_later_tips_do_not_put_off() {
+    let (mut harness, delay) = (Harness::joined(), Duration::from_millis(400));
+    harness.tip_after(ConversationName::Channel("geral".to_owned()), 21, delay);
+    harness.deliver(in_private(22, "bia", "ana"), 0);
+    harness.pass(delay / 2);
+    harness.tip_after(ConversationName::Channel("geral".to_owned()), 23, delay);
+    assert_eq!((harness.shown(), harness.syncs()), (vec![22], vec![]));
+    harness.pass(delay / 2);
+    assert_eq!((harness.syncs(), harness.last().request.seen), (vec![20], 23));
+    let records = vec![in_channel(21, "geral"), in_private(22, "bia", "ana"), in_channel(23, "geral")];
+    harness.answer_last(23, page(23, records, geral()));
+    assert_eq!(harness.shown(), [22, 21, 23]);
+}
+
+#[test]
 fn a_tip_at_or_below_the_shown_index_is_ignored() {
     let mut harness = Harness::joined();
     harness.deliver(in_channel(21, "geral"), 0);

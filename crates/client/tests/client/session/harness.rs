@@ -115,13 +115,17 @@ impl Harness {
     }
 
     pub(crate) fn tip(&mut self, of: ConversationName, index: u64) {
+        self.tip_after(of, index, Duration::ZERO);
+    }
+
+    pub(crate) fn tip_after(&mut self, of: ConversationName, index: u64, delay: Duration) {
         let tip = Tip {
             of: ConversationTopic::public(of),
             index,
             time: WallTime::UNIX_EPOCH,
             clock: Lamport::new(index),
         };
-        self.session.tip(self.now, &tip);
+        self.session.tip_after(self.now, &tip, delay);
         self.drain();
     }
 
