@@ -413,6 +413,9 @@ refusals! {
     /// Each place of the link is used, or reserved for somebody who was mailed. Only a servidor says so, never the log.
     NoFreePlace = 150, "no_free_place", "Este link de convite não tem mais vaga: todas foram usadas, ou estão reservadas para quem recebeu um e-mail.",
         "This invitation link has no place left: all are used, or reserved for people who were mailed.";
+    /// A search is past one of its limits. Only a service says so, never the log.
+    QueryTooLong = 212, "query_too_long", "Uma busca pode ter 64 palavras, 40 filtros e 8192 bytes. Em chinês, japonês, coreano e tailandês, cada caractere conta como uma palavra. Encurte-a.",
+        "A search can have 64 words, 40 filters and 8192 bytes. In Chinese, Japanese, Korean and Thai, each character counts as a word. Shorten it.";
 }
 
 /// An outcome as a number. It is part of the state's digest.

@@ -52,6 +52,7 @@ mod registration;
 mod replay;
 pub mod requests;
 mod rewrites;
+mod searches;
 mod server;
 mod settings;
 mod shared_folder;

@@ -43,6 +43,7 @@ use crate::bugs::{BUG, contain, decode_request, decoding};
 pub use crate::lookup::{Lookup, ReadDone, Views};
 use crate::metrics::Metrics;
 use crate::queue::Queue;
+use crate::searches::Searches;
 use crate::storage::Storage;
 pub use crate::submitter::Salts;
 use crate::submitter::Submitter;
@@ -130,7 +131,7 @@ pub struct ClientRequests<B> {
     devices: devices::Devices<B>,
     transfers: files::Transfers,
     held_reads: Vec<damage::HeldRead>,
-    searches: Queue<Lookup>,
+    searches: Searches<Lookup>,
     /// Passwords that wait to be hashed or checked.
     passwords: Queue<Hashing>,
 
@@ -166,7 +167,7 @@ impl<B> ClientRequests<B> {
             devices: devices::Devices::new(),
             transfers: files::Transfers::default(),
             held_reads: Vec::new(),
-            searches: Queue::new(reads::SEARCHES_AT_A_TIME, reads::SEARCHES_WAITING),
+            searches: Searches::new(),
             passwords: Queue::new(passwords::AT_A_TIME, passwords::WAITING),
             registration,
             has_strict_broker: false,

@@ -1,20 +1,14 @@
 //! What a message must have to be found.
 
-use std::cell::OnceCell;
 use std::ops::{Not, Range};
 
 use papo_protocol::Timeline;
 use papo_protocol::clock::WallTime;
 use papo_protocol::log::Index;
-use papo_protocol::search::{Phrase, Words};
+use papo_protocol::search::Phrase;
 
-use super::syntax::QUOTES;
-use crate::search::{Document, Facet};
-use crate::views::reactions::has_reaction;
+use crate::search::Facet;
 use crate::views::{List, Rows};
-
-/// The most highlights of one message.
-const MAX_HIGHLIGHTS: usize = 64;
 
 /// A query with ids instead of names. A message must meet all of it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -61,6 +55,16 @@ impl Condition {
     pub(super) fn any<T>(items: impl IntoIterator<Item = T>, each: impl Fn(T) -> Self) -> Self {
         let any: Vec<_> = items.into_iter().map(each).collect();
         <[Self; 1]>::try_from(any).map_or_else(Self::Any, |[only]| only)
+    }
+
+    /// All phrases in it.
+    pub(super) fn phrases(&self) -> Vec<&Phrase> {
+        match self {
+            Self::Phrase(phrase) => vec![phrase],
+            Self::All(inner) | Self::Any(inner) => inner.iter().flat_map(Self::phrases).collect(),
+            Self::Not(inner) => inner.phrases(),
+            _ => Vec::new(),
+        }
     }
 
     fn needs_pins(&self) -> bool {
@@ -119,65 +123,5 @@ impl Criteria {
             self.pins = timelines.flat_map(|it| rows.all(List::Pins(it))).map(|row| row.index).collect();
             self.pins.sort_unstable();
         }
-    }
-
-    /// The distinct pieces of a message that match, as they are written there. `None` if it does not meet the criteria.
-    pub fn highlights(&self, rows: &dyn Rows, message: &Document) -> Option<Vec<String>> {
-        if !self.scope.includes(message.timeline) {
-            return None;
-        }
-        let texts = OnceCell::new();
-        let (candidate, mut highlights) = (Candidate { rows, pins: &self.pins, message, texts }, Vec::new());
-        self.conditions.iter().all(|it| candidate.meets(it, &mut highlights)).then_some(highlights)
-    }
-}
-
-struct Candidate<'a> {
-    rows: &'a dyn Rows,
-    pins: &'a [Index],
-    message: &'a Document,
-    /// Splitting a file's text takes long, and filters do without it.
-    texts: OnceCell<Vec<(&'a str, Words)>>,
-}
-
-impl Candidate<'_> {
-    fn meets(&self, condition: &Condition, highlights: &mut Vec<String>) -> bool {
-        let (message, index) = (self.message, self.message.entry.index);
-        match condition {
-            Condition::Phrase(phrase) => self.has_phrase(phrase, highlights),
-            Condition::Verbatim(piece) => message.texts().any(|text| {
-                let text = text.replace(QUOTES, "").to_lowercase();
-                text.match_indices(piece).any(|(at, _)| !text[..at].ends_with(char::is_alphanumeric))
-            }),
-            Condition::From(authors) => authors.binary_search(&message.author).is_ok(),
-            Condition::In(scope) => scope.includes(message.timeline),
-            Condition::During(times) => times.contains(&message.time),
-            Condition::Has(facet) => message.facets().contains(facet),
-            Condition::Reaction(emoji) => has_reaction(self.rows, index, emoji.as_deref()),
-            Condition::Pinned => self.pins.binary_search(&index).is_ok(),
-            Condition::Among(messages) => messages.binary_search(&index).is_ok(),
-            Condition::All(all) => all.iter().all(|it| self.meets(it, highlights)),
-            // Every alternative adds its highlights.
-            Condition::Any(any) => any.iter().filter(|it| self.meets(it, highlights)).count() > 0,
-            Condition::Not(inner) => !self.meets(inner, &mut Vec::new()),
-        }
-    }
-
-    fn has_phrase(&self, phrase: &Phrase, highlights: &mut Vec<String>) -> bool {
-        let texts =
-            self.texts.get_or_init(|| self.message.texts().map(|text| (text, Words::of(text))).collect());
-        let mut is_found = false;
-        for piece in texts.iter().flat_map(|(text, words)| phrase.spans(text, words).map(|span| &text[span]))
-        {
-            is_found = true;
-            add_highlight(highlights, piece);
-        }
-        is_found
-    }
-}
-
-pub(super) fn add_highlight(highlights: &mut Vec<String>, piece: &str) {
-    if highlights.len() < MAX_HIGHLIGHTS && !highlights.iter().any(|known| known == piece) {
-        highlights.push(piece.to_owned());
     }
 }

@@ -4,6 +4,7 @@ use papo_protocol::clock::WallTime;
 use papo_protocol::log::{Entry, Index, Payload};
 use papo_protocol::{FileId, Operation, Timeline};
 
+use super::deadline::{Deadline, Late};
 use crate::views::{List, Tables, present_with_mentions};
 
 /// A message that has a text now.
@@ -50,6 +51,11 @@ impl Document {
     /// Its text, then the names of its files, and then their texts.
     pub fn texts(&self) -> impl Iterator<Item = &str> {
         self.own_texts().chain(self.file_texts())
+    }
+
+    /// The same, with a look at the clock before the text of each file. The others are short.
+    pub(super) fn texts_until(&self, deadline: Deadline<'_>) -> impl Iterator<Item = Result<&str, Late>> {
+        self.own_texts().map(Ok).chain(self.file_texts().map(move |text| deadline.check().map(|()| text)))
     }
 
     /// Its text, and the names of its files.

@@ -1,11 +1,10 @@
 //! Shows why a text file was found.
 
-use std::cmp::Reverse;
-use std::collections::BTreeSet;
 use std::ops::Range;
 
 use papo_protocol::search::{Excerpt, highlighted_spans};
 
+use super::deadline::{Deadline, Late};
 use crate::search::Document;
 
 /// The most bytes that an excerpt has before its first match, and from there on.
@@ -16,12 +15,19 @@ const WORTH_SCALE: usize = 1 << 24;
 
 impl Document {
     /// An excerpt of each text file that has any of the highlights.
-    pub fn excerpts(&self, highlights: &[String]) -> Vec<Excerpt> {
-        let excerpt = |(file, text)| {
-            let found = best_match(text, highlights)?;
-            Some(Excerpt { file, text: surroundings(text, found) })
-        };
-        self.texts_by_file().filter_map(excerpt).collect()
+    pub(super) fn excerpts(
+        &self,
+        highlights: &[String],
+        deadline: Deadline<'_>,
+    ) -> Result<Vec<Excerpt>, Late> {
+        let mut excerpts = Vec::new();
+        for (file, text) in self.texts_by_file() {
+            deadline.check()?;
+            excerpts.extend(
+                best_match(text, highlights).map(|found| Excerpt { file, text: surroundings(text, found) }),
+            );
+        }
+        Ok(excerpts)
     }
 }
 
@@ -40,14 +46,31 @@ fn best_match(text: &str, highlights: &[String]) -> Option<Range<usize>> {
     for rank in &ranks {
         counts[*rank] += 1;
     }
-    let worth = |first: usize| {
-        let shown =
-            (first..spans.len()).take_while(|later| spans[*later].end <= spans[first].start + BYTES_AFTER);
-        let different: BTreeSet<_> = shown.map(|position| ranks[position]).collect();
-        different.into_iter().map(|rank| WORTH_SCALE / (rank + 2) / counts[rank]).sum::<usize>()
-    };
-    let best = (0..spans.len()).min_by_key(|first| Reverse(worth(*first)))?;
-    Some(spans[best].clone())
+    let worth_of = |rank: usize| WORTH_SCALE / (rank + 2) / counts[rank];
+    // A window slides over the matches: it has those from `first` up to `end`.
+    let mut shown = vec![0; counts.len()];
+    let (mut end, mut worth) = (0, 0);
+    let mut best: Option<(usize, &Range<usize>)> = None;
+    for (first, span) in spans.iter().enumerate() {
+        end = end.max(first);
+        while spans.get(end).is_some_and(|later| later.end <= span.start + BYTES_AFTER) {
+            shown[ranks[end]] += 1;
+            if shown[ranks[end]] == 1 {
+                worth += worth_of(ranks[end]);
+            }
+            end += 1;
+        }
+        if best.is_none_or(|(highest, _)| worth > highest) {
+            best = Some((worth, span));
+        }
+        if first < end {
+            shown[ranks[first]] -= 1;
+            if shown[ranks[first]] == 0 {
+                worth -= worth_of(ranks[first]);
+            }
+        }
+    }
+    best.map(|(_, span)| span.clone())
 }
 
 /// The text around a match. It is cut at spaces, if there are any.

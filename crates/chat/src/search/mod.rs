@@ -7,11 +7,14 @@
 //!
 //! **Keeps** nothing: the store has the index.
 
+mod checker;
 mod criteria;
 mod dates;
+mod deadline;
 mod document;
 mod excerpt;
 mod facet;
+mod highlights;
 mod index;
 mod near;
 mod newest_first;

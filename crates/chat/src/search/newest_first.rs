@@ -7,6 +7,7 @@ use std::ops::RangeInclusive;
 
 use papo_protocol::log::{Entry, Index};
 
+use super::deadline::{Deadline, Late};
 use super::stretch::Stretch;
 use crate::history::reads::lookup::first_since;
 use crate::views::Tables;
@@ -50,7 +51,7 @@ pub(super) struct NewestFirst<'a, F> {
     pushed: usize,
 }
 
-impl<'a, F: FnMut(usize) -> Vec<Index>> NewestFirst<'a, F> {
+impl<'a, F: FnMut(usize, Deadline<'_>) -> Result<Vec<Index>, Late>> NewestFirst<'a, F> {
     /// Leaves out the entry `before`, and all that were written after it.
     pub(super) fn new(
         tables: &'a dyn Tables,
@@ -68,7 +69,9 @@ impl<'a, F: FnMut(usize) -> Vec<Index>> NewestFirst<'a, F> {
             Some((_, None)) | None => (Moment::END, Index::MAX),
         };
         let mut this = Self { tables, candidates, before, live_before, queue: BTreeMap::new(), pushed: 0 };
-        for (number, Stretch { entries, micros }) in stretches.iter().enumerate() {
+        for (number, Stretch { entries, micros, imported }) in stretches.iter().enumerate() {
+            let only_imports_are_left = *entries.start() >= live_before;
+            let micros = imported.as_ref().filter(|_| only_imports_are_left).unwrap_or(micros);
             this.push_range(entries, micros, Work::Open(number));
         }
         this
@@ -86,8 +89,7 @@ impl<'a, F: FnMut(usize) -> Vec<Index>> NewestFirst<'a, F> {
         }
     }
 
-    fn open(&mut self, stretch: usize, latest: Moment) {
-        let mut live = (self.candidates)(stretch);
+    fn open(&mut self, mut live: Vec<Index>, latest: Moment) {
         let Some((first, last)) = live.first().zip(live.last()) else { return };
         let tables = self.tables;
         if has_imports(tables, &(*first..=*last)) {
@@ -113,28 +115,30 @@ impl<'a, F: FnMut(usize) -> Vec<Index>> NewestFirst<'a, F> {
         }
         Some(moment)
     }
-}
 
-impl<F: FnMut(usize) -> Vec<Index>> Iterator for NewestFirst<'_, F> {
-    type Item = (Moment, Entry);
-
-    fn next(&mut self) -> Option<Self::Item> {
-        loop {
-            let ((latest, _), work) = self.queue.pop_last()?;
+    /// `None` at the end, and at an entry that cannot be read. Once it is late, it must not be asked again.
+    pub(super) fn next(&mut self, deadline: Deadline<'_>) -> Result<Option<(Moment, Entry)>, Late> {
+        while let Some(((latest, _), work)) = self.queue.pop_last() {
             match work {
-                Work::Open(stretch) => self.open(stretch, latest),
+                Work::Open(stretch) => {
+                    deadline.check()?;
+                    let candidates = (self.candidates)(stretch, deadline)?;
+                    self.open(candidates, latest);
+                }
                 Work::Live(mut entries) => {
                     let Some(last) = entries.pop() else { continue };
-                    let micros = self.read(last, false)?.micros;
+                    let Some(Moment { micros, .. }) = self.read(last, false) else { break };
                     self.push(Moment { micros, index: last - 1 }, Work::Live(entries));
                 }
                 Work::Imported(entries) => {
-                    for entry in entries {
-                        self.read(entry, true)?;
+                    deadline.check()?;
+                    if !entries.into_iter().all(|entry| self.read(entry, true).is_some()) {
+                        break;
                     }
                 }
-                Work::Yield(entry) => return Some((latest, *entry)),
+                Work::Yield(entry) => return Ok(Some((latest, *entry))),
             }
         }
+        Ok(None)
     }
 }

@@ -6,7 +6,7 @@ use papo_protocol::log::Index;
 
 use crate::search::{Coverage, SearchIndex};
 use crate::views::Tables;
-use crate::views::imports::has_imports;
+use crate::views::imports::Imports;
 
 /// The most entries of a stretch that is not indexed.
 const UNINDEXED: Index = 4096;
@@ -16,11 +16,13 @@ pub(super) struct Stretch {
     pub(super) entries: RangeInclusive<Index>,
     /// All its messages were written in these microseconds.
     pub(super) micros: RangeInclusive<u64>,
+    /// The same for its imported messages, if it has some and is not indexed.
+    pub(super) imported: Option<RangeInclusive<u64>>,
 }
 
 impl From<Coverage> for Stretch {
     fn from(Coverage { first, last, times: (oldest, newest), .. }: Coverage) -> Self {
-        Self { entries: first..=last, micros: oldest.as_micros()..=newest.as_micros() }
+        Self { entries: first..=last, micros: oldest.as_micros()..=newest.as_micros(), imported: None }
     }
 }
 
@@ -42,8 +44,14 @@ impl Stretch {
     fn unindexed(tables: &dyn Tables, first: Index, last: Index) -> impl Iterator<Item = Self> {
         (first..=last).step_by(UNINDEXED as usize).map(move |first| {
             let entries = first..=last.min(first + UNINDEXED - 1);
-            let newest = if has_imports(tables, &entries) { None } else { tables.entry(*entries.end()) };
-            Self { entries, micros: 0..=newest.map_or(u64::MAX, |entry| entry.time.as_micros()) }
+            let arrival = || tables.entry(*entries.end()).map_or(u64::MAX, |entry| entry.time.as_micros());
+            let imports = Imports::among(tables, &entries);
+            let micros = match &imports {
+                Some(Imports { micros, are_all: true }) => micros.clone(),
+                Some(Imports { micros, are_all: false }) => 0..=arrival().max(*micros.end()),
+                None => 0..=arrival(),
+            };
+            Self { entries, micros, imported: imports.map(|imports| imports.micros) }
         })
     }
 }

@@ -1,13 +1,11 @@
-//! Splits what a person typed into words and filters. Every text is a query.
+//! Splits what a person typed into words and filters. Every text within the limits is a query.
 
-use papo_protocol::search::{Phrase, Words};
+use papo_protocol::Refusal;
+use papo_protocol::query::Search;
+use papo_protocol::search::{Matcher, Phrase, Words};
 
 use super::ranking::TypedWords;
 use crate::search::Condition;
-
-/// Further words and filters are ignored, which bounds the work of one search.
-pub(super) const MAX_WORDS: usize = 64;
-const MAX_FILTERS: usize = 40;
 
 pub(super) const QUOTES: [char; 9] = ['"', '“', '”', '„', '«', '»', '＂', '「', '」'];
 
@@ -22,7 +20,7 @@ pub(super) struct Term<'a> {
     /// Whether it follows an `OR`.
     pub(super) is_alternative: bool,
     is_quoted: bool,
-    /// Its words, as far as there is room for them.
+    /// Its words. A filter that cannot be text has none.
     phrase: Phrase,
 }
 
@@ -82,7 +80,10 @@ impl Key {
 }
 
 /// The terms of a query, in order. Each has a filter or words.
-pub(super) fn parse(query: &str) -> Vec<Term<'_>> {
+pub(super) fn parse(query: &str) -> Result<Vec<Term<'_>>, Refusal> {
+    if query.len() > Search::MAX_BYTES {
+        return Err(Refusal::QueryTooLong);
+    }
     let (mut terms, mut rest) = (Vec::new(), query.trim());
     let (mut words, mut filters, mut is_alternative) = (0, 0, false);
     while !rest.is_empty() {
@@ -92,18 +93,23 @@ pub(super) fn parse(query: &str) -> Vec<Term<'_>> {
             is_alternative = term.typed != "AND";
             continue;
         }
-        term.phrase.words.truncate(MAX_WORDS - words);
-        if term.filter.is_some_and(|filter| filter.label.is_none()) {
-            term.phrase.words.clear();
+        match term.filter {
+            Some(filter) => {
+                filters += 1;
+                if filter.label.is_none() {
+                    term.phrase.words.clear();
+                }
+            }
+            None if term.word_count() == 0 => continue,
+            None => words += term.word_count(),
         }
-        if term.filter.map_or(!term.phrase.words.is_empty(), |_| filters < MAX_FILTERS) {
-            words += term.phrase.words.len();
-            filters += usize::from(term.filter.is_some());
-            is_alternative = false;
-            terms.push(term);
+        if words > Search::MAX_WORDS || filters > Search::MAX_FILTERS {
+            return Err(Refusal::QueryTooLong);
         }
+        is_alternative = false;
+        terms.push(term);
     }
-    terms
+    Ok(terms)
 }
 
 /// Longer terms are not compared with each exclusion, because writes wait while a query is planned.
@@ -125,6 +131,10 @@ impl<'a> Term<'a> {
         Self { typed, filter, is_excluded: excluded.is_some(), is_alternative: false, is_quoted, phrase }
     }
 
+    pub(super) fn word_count(&self) -> usize {
+        self.phrase.words.len()
+    }
+
     /// The plain words that come right `after` it. They may be the rest of its value, as in `from:Ana Souza`.
     pub(super) fn continuation(&self, after: &[Self]) -> Vec<&'a str> {
         let is_plain =
@@ -139,13 +149,18 @@ impl<'a> Term<'a> {
             return Condition::Phrase(exact);
         }
         let variants = exact.clone().variants(self.typed);
-        let covers = |other: &Self| {
-            let words = Words::of(other.typed);
-            variants.iter().any(|phrase| phrase.spans(other.typed, &words).next().is_some())
-        };
         // `deploy -deployed` would leave nothing otherwise.
         let is_wanted = |it: &&Self| !it.is_excluded && it.filter.is_none() && it.typed.len() <= WORD_BYTES;
-        let is_exact = self.is_excluded && all.iter().filter(is_wanted).any(covers);
+        let mut is_exact = false;
+        if self.is_excluded {
+            let matcher = Matcher::new(&variants);
+            for other in all.iter().filter(is_wanted) {
+                matcher.find(other.typed, &Words::of(other.typed), |_| {
+                    is_exact = true;
+                    false
+                });
+            }
+        }
         let words = Condition::any(if is_exact { vec![exact] } else { variants }, Condition::Phrase);
         if !self.is_excluded {
             return words;

@@ -31,6 +31,38 @@ pub(crate) fn has_imports(rows: &dyn Rows, entries: &RangeInclusive<Index>) -> b
         .is_some()
 }
 
+/// The imported messages among some entries.
+pub(crate) struct Imports {
+    /// They were all written in these microseconds.
+    pub(crate) micros: RangeInclusive<u64>,
+    /// Whether there is no other entry.
+    pub(crate) are_all: bool,
+}
+
+impl Imports {
+    /// `None` if there are none among these entries or near them.
+    pub(crate) fn among(rows: &dyn Rows, entries: &RangeInclusive<Index>) -> Option<Self> {
+        let blocks = |list| {
+            let mut blocks = Vec::new();
+            rows.scan(list, entries.start() / BLOCK..=entries.end() / BLOCK, Order::Ascending, &mut |row| {
+                blocks.push(row);
+                true
+            });
+            blocks.into_iter()
+        };
+        let oldest = blocks(List::OldestInBlock).map(|row| row.value).min()?;
+        let newest = blocks(List::NewestInBlock).map(|row| row.value).max()?;
+        let count_in = |row: Row| {
+            let first = row.index * BLOCK;
+            let from_start = u64::MAX << entries.start().saturating_sub(first);
+            let until_end = u64::MAX >> BLOCK.saturating_sub(entries.end() - first);
+            Index::from((row.value & from_start & until_end).count_ones())
+        };
+        let count: Index = blocks(List::ImportedInBlock).map(count_in).sum();
+        Some(Self { micros: oldest..=newest, are_all: count == entries.end() + 1 - entries.start() })
+    }
+}
+
 /// A few entries that follow each other.
 pub(crate) struct Block {
     number: u64,

@@ -85,6 +85,8 @@ pub enum List {
     Arrivals(Index),
     /// Numbered blocks of the log, each with the last entry that erased or replaced a text in it.
     Rewrites,
+    /// The same for much smaller blocks.
+    NarrowRewrites,
     /// The entries that hold the names of a message's files, each with the entry that holds the file's text, or 0.
     Uploads(Index),
     /// The messages whose files, or the texts of those, have changed after they were sent, each with the last entry that did so.
@@ -218,6 +220,7 @@ impl List {
             Self::Imported(micros) => (19, micros, 0),
             Self::Arrivals(channel) => (20, channel, 0),
             Self::Rewrites => (21, 0, 0),
+            Self::NarrowRewrites => (21, 1, 0),
             Self::Uploads(message) => (22, message, 0),
             Self::Details(message) => (23, message, 0),
             Self::FileChanges => (24, 0, 0),

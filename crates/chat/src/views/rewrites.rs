@@ -11,6 +11,8 @@ use crate::views::Change;
 
 /// How many entries share a row of [`List::Rewrites`].
 const BLOCK: Index = 4096;
+/// The same for [`List::NarrowRewrites`]. With long files, one wide block has dozens of segments, and an edit must not outdate them all.
+const NARROW_BLOCK: Index = 32;
 
 pub(crate) fn note_rewrites(rows: &mut dyn RowsMut, update: &ViewUpdate) {
     let erased =
@@ -28,24 +30,25 @@ pub(crate) fn note_rewrites(rows: &mut dyn RowsMut, update: &ViewUpdate) {
         Change::Edited { message, .. } => Some(*message),
         _ => None,
     });
-    for block in
-        erased.chain(edited).chain(with_other_files).map(|entry| entry / BLOCK).collect::<BTreeSet<_>>()
-    {
-        rows.put(List::Rewrites, Row::new(block, update.index));
+    let rewritten: Vec<_> = erased.chain(edited).chain(with_other_files).collect();
+    for (list, length) in [(List::Rewrites, BLOCK), (List::NarrowRewrites, NARROW_BLOCK)] {
+        for block in rewritten.iter().map(|entry| entry / length).collect::<BTreeSet<_>>() {
+            rows.put(list, Row::new(block, update.index));
+        }
     }
 }
 
-/// The last entry that erased or replaced a text among these entries or near them; 0 for none.
-pub fn last_rewrite(rows: &dyn Rows, entries: &RangeInclusive<Index>) -> Index {
-    blocks(rows, entries).iter().map(|block| block.value).max().unwrap_or(0)
+/// The last entry that erased or replaced a text among these entries or near them, if it came `after` that one.
+pub fn last_rewrite(rows: &dyn Rows, entries: &RangeInclusive<Index>, after: Index) -> Option<Index> {
+    let narrow_blocks = changed_parts(rows, entries, after)
+        .flat_map(|part| blocks(rows, List::NarrowRewrites, NARROW_BLOCK, &part));
+    narrow_blocks.map(|block| block.value).max().filter(|last| *last > after)
 }
 
 /// The messages among these entries whose texts or files have changed after the entry `as_of`, ascending.
 pub(crate) fn edited_since(rows: &dyn Rows, entries: &RangeInclusive<Index>, as_of: Index) -> Vec<Index> {
     let mut edited = BTreeSet::new();
-    for block in blocks(rows, entries).iter().filter(|block| block.value > as_of) {
-        let first = block.index * BLOCK;
-        let range = first.max(*entries.start())..=(first + BLOCK - 1).min(*entries.end());
+    for range in changed_parts(rows, entries, as_of) {
         for list in [List::Revisions, List::FileChanges] {
             rows.scan(list, range.clone(), Order::Ascending, &mut |row| {
                 edited.extend((row.value > as_of).then_some(row.index));
@@ -56,16 +59,25 @@ pub(crate) fn edited_since(rows: &dyn Rows, entries: &RangeInclusive<Index>, as_
     edited.into_iter().collect()
 }
 
-fn blocks(rows: &dyn Rows, entries: &RangeInclusive<Index>) -> Vec<Row> {
+/// Those of the entries whose wide blocks have had a rewrite `after` that entry, block by block.
+fn changed_parts(
+    rows: &dyn Rows,
+    entries: &RangeInclusive<Index>,
+    after: Index,
+) -> impl Iterator<Item = RangeInclusive<Index>> {
+    let changed =
+        blocks(rows, List::Rewrites, BLOCK, entries).into_iter().filter(move |block| block.value > after);
+    changed.map(|block| {
+        let first = block.index * BLOCK;
+        first.max(*entries.start())..=(first + BLOCK - 1).min(*entries.end())
+    })
+}
+
+fn blocks(rows: &dyn Rows, list: List, length: Index, entries: &RangeInclusive<Index>) -> Vec<Row> {
     let mut blocks = Vec::new();
-    rows.scan(
-        List::Rewrites,
-        entries.start() / BLOCK..=entries.end() / BLOCK,
-        Order::Ascending,
-        &mut |row| {
-            blocks.push(row);
-            true
-        },
-    );
+    rows.scan(list, entries.start() / length..=entries.end() / length, Order::Ascending, &mut |row| {
+        blocks.push(row);
+        true
+    });
     blocks
 }

@@ -12,6 +12,7 @@ pub(super) fn of(reason: Reason) -> StatusCode {
             Refusal::BadGroup
             | Refusal::BadEndpoint
             | Refusal::BadExpectation
+            | Refusal::QueryTooLong
             | Refusal::NotAPicture
             | Refusal::BadEmojiPicture
             | Refusal::WeakPassword

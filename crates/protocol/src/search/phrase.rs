@@ -1,7 +1,5 @@
 //! Which words of a text match the typed ones.
 
-use std::ops::Range;
-
 use super::{Word, Words, forms};
 
 /// A shorter word begins too many others.
@@ -10,14 +8,14 @@ const SHORTEST_PREFIX: usize = 3;
 const SHORTEST_HASH: usize = 7;
 
 /// Words that follow each other.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Phrase {
     /// At least one.
     pub words: Vec<PhraseWord>,
 }
 
 /// A [word](Word) of a phrase.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct PhraseWord {
     /// The form in which it is compared.
     pub folded: String,
@@ -29,23 +27,6 @@ pub struct PhraseWord {
     pub may_be_part: bool,
     /// Whether nothing may separate it from the word before.
     pub is_joined: bool,
-}
-
-impl PhraseWord {
-    fn matches(&self, word: &Word<'_>, text: &str) -> bool {
-        let fits = |it: &str| {
-            it.strip_prefix(self.folded.as_str()).is_some_and(|rest| self.is_prefix || rest.is_empty())
-                || self.forms.iter().any(|form| form == it)
-        };
-        (word.is_joined || !self.is_joined)
-            && (fits(word.folded)
-                || self.may_be_part && self.is_within(word.folded) && word.parts(text).into_iter().any(fits))
-    }
-
-    /// Whether a folded text has its letters anywhere. That rules out most words and most files cheaply.
-    fn is_within(&self, folded: &str) -> bool {
-        folded.contains(&self.folded) || self.forms.iter().any(|form| folded.contains(form))
-    }
 }
 
 impl Phrase {
@@ -86,43 +67,4 @@ impl Phrase {
         }
         self
     }
-
-    /// Where it occurs in a text that has these words. A span consists of whole words.
-    pub fn spans<'a>(&'a self, text: &'a str, words: &'a Words) -> impl Iterator<Item = Range<usize>> + 'a {
-        let may_occur = self.words.iter().all(|wanted| wanted.is_within(words.folded()));
-        words
-            .iter()
-            .take_while(move |_| may_occur)
-            .enumerate()
-            .filter_map(move |(start, _)| self.span_at(text, words, start))
-    }
-
-    /// Its span, if it begins with the word at this position.
-    pub fn span_at(&self, text: &str, words: &Words, start: usize) -> Option<Range<usize>> {
-        let mut end = 0;
-        for (at, wanted) in self.words.iter().enumerate() {
-            end = words.get(start + at).filter(|word| wanted.matches(word, text))?.span.end;
-        }
-        Some(words.get(start)?.span.start..end)
-    }
-}
-
-/// Where a text has the highlights of a hit as whole words: ascending, and without overlaps.
-pub fn highlighted_spans(text: &str, highlights: &[String]) -> Vec<Range<usize>> {
-    if highlights.is_empty() {
-        return Vec::new();
-    }
-    let (words, mut spans) = (Words::of(text), Vec::new());
-    for phrase in highlights.iter().map(|highlight| Phrase::of(highlight)).filter(|it| !it.words.is_empty()) {
-        spans.extend(phrase.spans(text, &words));
-    }
-    spans.sort_by_key(|span| span.start);
-    spans.dedup_by(|later, earlier| {
-        let overlaps = later.start <= earlier.end;
-        if overlaps {
-            earlier.end = earlier.end.max(later.end);
-        }
-        overlaps
-    });
-    spans
 }

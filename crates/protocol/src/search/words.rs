@@ -31,12 +31,16 @@ pub struct Word<'a> {
     pub span: Range<usize>,
     /// Whether it directly follows another character of a script without spaces.
     pub is_joined: bool,
+    is_simple: bool,
 }
 
 impl<'a> Word<'a> {
     /// What else a word of this text is found by. For `NullPointerException` that is each of its three parts, and
     /// `pointerexception`. Most words have none.
     pub fn parts(&self, text: &str) -> Vec<&'a str> {
+        if self.is_simple {
+            return Vec::new();
+        }
         let joints = self.joints(text);
         let Some((_, earlier)) = joints.split_last() else { return Vec::new() };
         earlier.iter().map(|at| &self.folded[*at..]).chain(self.split(text)).collect()
@@ -83,6 +87,8 @@ struct Bounds {
     folded: Range<usize>,
     span: Range<usize>,
     is_joined: bool,
+    /// Whether it is known to have no parts.
+    is_simple: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -102,22 +108,34 @@ impl Words {
     /// Splits a text.
     pub fn of(text: &str) -> Self {
         let mut words = Self::with_room_for(text);
-        let mut shortcode_end = 0;
-        for (at, c) in text.char_indices() {
-            if at < shortcode_end {
-                continue;
-            }
-            // `main.rs:100:` and `a::b::c` have no shortcode.
-            if c == ':'
-                && !text[shortcode_end..at].ends_with(|c: char| c.is_alphanumeric() || c == ':')
-                && let Some((emoji, length)) = shortcode(&text[at..])
-            {
-                shortcode_end = at + length;
-                words.open = None;
-                emoji.chars().for_each(|c| words.fold(c, at..shortcode_end));
-            } else {
-                words.fold(c, at..at + c.len_utf8());
-            }
+        let bytes = text.as_bytes();
+        let (mut at, mut shortcode_end) = (0, 0);
+        while at < bytes.len() {
+            at = match bytes[at] {
+                b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' => words.push_ascii(text, at),
+                b':' => {
+                    words.open = None;
+                    // `main.rs:100:` and `a::b::c` have no shortcode.
+                    if !text[shortcode_end..at].ends_with(|c: char| c.is_alphanumeric() || c == ':')
+                        && let Some((emoji, length)) = shortcode(&text[at..])
+                    {
+                        shortcode_end = at + length;
+                        emoji.chars().for_each(|c| words.fold(c, at..shortcode_end));
+                        shortcode_end
+                    } else {
+                        at + 1
+                    }
+                }
+                0..=0x7f => {
+                    words.open = None;
+                    at + 1
+                }
+                _ => {
+                    let c = text[at..].chars().next().expect("a character begins here");
+                    words.fold(c, at..at + c.len_utf8());
+                    at + c.len_utf8()
+                }
+            };
         }
         words
     }
@@ -136,8 +154,7 @@ impl Words {
 
     /// The word at this position.
     pub fn get(&self, position: usize) -> Option<Word<'_>> {
-        let Bounds { folded, span, is_joined } = self.bounds.get(position)?.clone();
-        Some(Word { folded: &self.folded[folded], span, is_joined })
+        self.bounds.get(position).map(|bounds| self.word(bounds))
     }
 
     /// The folded forms of all words, with nothing between them.
@@ -146,8 +163,52 @@ impl Words {
     }
 
     /// All words, in order.
-    pub fn iter(&self) -> impl Iterator<Item = Word<'_>> {
-        (0..).map_while(|position| self.get(position))
+    pub fn iter(&self) -> impl ExactSizeIterator<Item = Word<'_>> {
+        self.bounds.iter().map(|bounds| self.word(bounds))
+    }
+
+    fn word(&self, bounds: &Bounds) -> Word<'_> {
+        let Bounds { ref folded, ref span, is_joined, is_simple } = *bounds;
+        Word {
+            folded: &self.folded[folded.start..folded.end],
+            span: span.start..span.end,
+            is_joined,
+            is_simple,
+        }
+    }
+
+    /// Takes all ASCII letters and digits from `start` on at once, because most texts consist of those. Returns their end.
+    fn push_ascii(&mut self, text: &str, start: usize) -> usize {
+        let bytes = text.as_bytes();
+        let folded_start = self.folded.len();
+        let (mut end, mut digits, mut has_inner_capital) = (start, 0, false);
+        while end < bytes.len() {
+            let folded = match bytes[end] {
+                small @ b'a'..=b'z' => small,
+                capital @ b'A'..=b'Z' => {
+                    has_inner_capital |= end > start;
+                    capital.to_ascii_lowercase()
+                }
+                digit @ b'0'..=b'9' => {
+                    digits += 1;
+                    digit
+                }
+                _ => break,
+            };
+            self.folded.push(char::from(folded));
+            end += 1;
+        }
+        let folded = folded_start..self.folded.len();
+        if let Some(Class::Letter) = self.open
+            && let Some(last) = self.bounds.last_mut()
+        {
+            (last.folded.end, last.span.end, last.is_simple) = (folded.end, end, false);
+        } else {
+            let is_simple = !has_inner_capital && (digits == 0 || digits == end - start);
+            self.bounds.push(Bounds { folded, span: start..end, is_joined: false, is_simple });
+            self.open = Some(Class::Letter);
+        }
+        end
     }
 
     fn fold(&mut self, c: char, span: Range<usize>) {
@@ -156,16 +217,21 @@ impl Words {
 
     fn push(&mut self, c: char, class: Class, span: Range<usize>) {
         match (class, self.open, self.bounds.last_mut()) {
-            (Class::Ignored, Some(_), Some(last)) => last.span.end = span.end,
+            (Class::Ignored, Some(_), Some(last)) => (last.span.end, last.is_simple) = (span.end, false),
             (Class::Mark, Some(_), Some(last)) | (Class::Letter, Some(Class::Letter), Some(last)) => {
                 self.folded.push(c);
-                (last.folded.end, last.span.end) = (self.folded.len(), span.end);
+                (last.folded.end, last.span.end, last.is_simple) = (self.folded.len(), span.end, false);
             }
             (Class::Letter | Class::Single, open, _) => {
                 let start = self.folded.len();
                 self.folded.push(c);
                 let is_joined = class == Class::Single && open == Some(Class::Single);
-                self.bounds.push(Bounds { folded: start..self.folded.len(), span, is_joined });
+                self.bounds.push(Bounds {
+                    folded: start..self.folded.len(),
+                    span,
+                    is_joined,
+                    is_simple: false,
+                });
                 self.open = Some(class);
             }
             _ => self.open = None,

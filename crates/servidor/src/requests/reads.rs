@@ -24,9 +24,6 @@ use crate::bugs::{BUG, contain};
 use crate::lookup::{Found, Lookup, Material, Read, ReadDone};
 use crate::queue::Next;
 
-/// Searches have a queue of their own, so that slow ones hold up no other read.
-pub(super) const SEARCHES_AT_A_TIME: usize = 2;
-pub(super) const SEARCHES_WAITING: usize = 256;
 /// How often one request may be checked against the state. Most need fewer than ten steps, and a deactivation one more for each twin.
 ///
 /// A deadline is not enough: the core answers a repeated write at once, so a request could go round while no time passes.
@@ -286,17 +283,21 @@ impl<B> ClientRequests<B> {
         token: RequestToken,
         read: Read,
     ) -> Option<Outgoing<B>> {
-        let queue =
-            if matches!(read, Read::Search(..)) { &mut self.searches } else { &mut self.submitter.reads };
-        if queue.is_full() {
-            let Pending { origin, request, .. } = self.pending.remove(&token)?;
-            self.metrics.answered(request.service(), "elsewhere");
-            return self.elsewhere(now, replica, origin, request.service(), false);
-        }
         let pending = self.pending.get_mut(&token)?;
         pending.planned_at = replica.chat().last_applied();
-        queue.add(pending.deadline, Lookup { token, read });
-        None
+        let lookup = Lookup { token, read };
+        // Searches have a queue of their own, so that slow ones hold up no other read.
+        let turned_away = if matches!(lookup.read, Read::Search(..)) {
+            self.searches.add(pending.request.authenticated_user.unwrap_or(0), pending.deadline, lookup)?
+        } else if self.submitter.reads.is_full() {
+            lookup
+        } else {
+            self.submitter.reads.add(pending.deadline, lookup);
+            return None;
+        };
+        let Pending { origin, request, .. } = self.pending.remove(&turned_away.token)?;
+        self.metrics.answered(request.service(), "elsewhere");
+        self.elsewhere(now, replica, origin, request.service(), false)
     }
 
     /// Passes waiting jobs to `start`, as many as may be in progress. Returns the answers to requests whose deadline has passed.
@@ -329,8 +330,11 @@ impl<B> ClientRequests<B> {
     pub fn job_done(&mut self, now: Now, replica: &mut Replica, done: JobDone) -> Option<Outgoing<B>> {
         match done {
             JobDone::Read(done) => {
-                let queue = if done.is_search { &mut self.searches } else { &mut self.submitter.reads };
-                queue.finished();
+                if done.is_search {
+                    self.searches.finished(now.instant);
+                } else {
+                    self.submitter.reads.finished();
+                }
                 self.after_read(now, replica, done.token, |requests, replica| {
                     requests.read_done(now, replica, done)
                 })

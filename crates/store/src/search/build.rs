@@ -21,7 +21,8 @@ pub(super) struct Build {
     pub(super) header: Header,
     /// The last entry that it is to cover.
     pub(super) until: Index,
-    pub(super) max_postings: usize,
+    /// How many more postings it may take. Repetitions count too, so that this also bounds the time of building it again.
+    pub(super) room: usize,
     pub(super) postings: Vec<Posting>,
     pub(super) saved: Arc<SavedViews>,
     pub(super) began: Instant,
@@ -70,21 +71,23 @@ impl Build {
     /// Adds the entries until the segment is full. After an error, it has none of them.
     fn add(&mut self, views: &ViewsReader, entries: &[Index]) -> Result<(), ReadError> {
         let (mut header, mut until, length) = (self.header, self.until, self.postings.len());
+        let mut room = self.room;
         let added = views.tables_at_once(&self.saved, |tables| {
             for &index in entries {
                 Activity::Entry { index, target: "the search index" }.run(|| {
                     let Some(message) = Document::load(tables, index) else { return };
-                    terms::add(&mut self.postings, (index - header.first) as u16, &message);
+                    let count = terms::add(&mut self.postings, (index - header.first) as u16, &message);
+                    room = room.saturating_sub(count);
                     header.times = (header.times.0.min(message.time), header.times.1.max(message.time));
                 });
-                if self.postings.len() >= self.max_postings {
+                if room == 0 {
                     (header.is_full, until) = (true, index);
                     break;
                 }
             }
         });
         match added {
-            Ok(()) => (self.header, self.until) = (header, until),
+            Ok(()) => (self.header, self.until, self.room) = (header, until, room),
             Err(_) => self.postings.truncate(length),
         }
         added

@@ -33,8 +33,9 @@ const STRETCH: Index = 4 * MAX_ENTRIES;
 const POSTINGS: usize = 416 * 1024;
 /// One that is built again may have more, so that longer edits do not split it.
 const REBUILT_POSTINGS: usize = 480 * 1024;
-/// With room for one more message: 8 MiB.
-const CAPACITY: usize = 512 * 1024;
+/// With room for one more message that has all the files it can have, because growing would copy them. Only the used part takes
+/// memory, which is seldom more than 8 MiB.
+const CAPACITY: usize = 2 * 1024 * 1024;
 
 /// With more new entries a second, the chat is busy.
 const BUSY: f64 = 1000.0;
@@ -184,8 +185,9 @@ impl Indexer {
             let known = self.freshness.get(&(header.first, header.as_of)).copied();
             let mut it = known.unwrap_or(Freshness { clean_at, checked: header.as_of, dirtied_by: None });
             if it.dirtied_by.is_none() && it.checked < saved.applied {
-                let rewrite = views.tables(&saved, |tables| last_rewrite(tables, &header.entries()))?;
-                (it.checked, it.dirtied_by) = (saved.applied, (rewrite > header.as_of).then_some(rewrite));
+                it.dirtied_by =
+                    views.tables(&saved, |tables| last_rewrite(tables, &header.entries(), it.checked))?;
+                it.checked = saved.applied;
             }
             if it.dirtied_by.is_none() {
                 it.clean_at = now;
@@ -229,9 +231,9 @@ impl Indexer {
         let mut header = Header::new(first, saved.applied, saved.log);
         header.is_full = dirty.is_some_and(|old| old.is_full) || until - first >= MAX_ENTRIES;
         let until = until.min(first + MAX_ENTRIES - 1);
-        let max_postings = if dirty.is_some() { REBUILT_POSTINGS } else { POSTINGS };
+        let room = if dirty.is_some() { REBUILT_POSTINGS } else { POSTINGS };
         let postings = Vec::with_capacity(CAPACITY);
-        Ok(Some(Build { header, until, max_postings, postings, saved, began: Instant::now(), dirty }))
+        Ok(Some(Build { header, until, room, postings, saved, began: Instant::now(), dirty }))
     }
 
     /// The first and the last entry of the newest stretch that is worth a segment.

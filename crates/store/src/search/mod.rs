@@ -102,7 +102,7 @@ fn serve(source: &ViewsSource, catalog: &Catalog, jobs: &Receiver<SearchJob>) {
 #[derive(Debug)]
 pub(crate) struct OneSearch<'a> {
     pub(crate) catalog: &'a Catalog,
-    pub(crate) asked_at: Instant,
+    pub(crate) began: Instant,
     pub(crate) applied: Index,
 }
 
@@ -122,7 +122,7 @@ impl SearchIndex for OneSearch<'_> {
     }
 
     fn time_used(&self) -> f32 {
-        self.asked_at.elapsed().div_duration_f32(PATIENCE)
+        self.began.elapsed().div_duration_f32(PATIENCE)
     }
 
     fn progress(&self) -> Option<u8> {

@@ -21,7 +21,7 @@ use crate::disk_error::DiskError;
 use crate::views::LogIdentity;
 
 /// The version of this format and of the [`terms`]. There are no migrations: segments of another version are deleted.
-const FORMAT: u32 = 3;
+const FORMAT: u32 = 4;
 
 const BLOCK_BYTES: usize = 4096;
 const DIRECTORY_ROW: usize = TERM_BYTES + 8;

@@ -147,9 +147,9 @@ impl Views {
         read: impl FnOnce(&dyn Tables, &dyn SearchIndex) -> T + Send + 'static,
         reply: impl FnOnce(Result<T, ReadError>) + Send + 'static,
     ) {
-        let (catalog, asked_at) = (Arc::clone(&self.catalog), Instant::now());
+        let catalog = Arc::clone(&self.catalog);
         let read = move |tables: &dyn Tables| {
-            read(tables, &OneSearch { catalog: &catalog, asked_at, applied: tables.applied() })
+            read(tables, &OneSearch { catalog: &catalog, began: Instant::now(), applied: tables.applied() })
         };
         let searches = self.search.as_ref().and_then(SearchThreads::queue);
         self.send(Job::Tables(Box::new(move |thread| {

@@ -9,7 +9,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use papo_chat::query::{Asker, Plan, QueryRule};
-use papo_chat::views::{List, Order, Row, Rows, Tables};
+use papo_chat::views::{List, Order, Row, Rows, Tables, last_rewrite};
 use papo_fuzz::MemoryChat;
 use papo_fuzz::chat::USERS;
 use papo_fuzz::samples::{TIME, name, operation_at};
@@ -432,6 +432,8 @@ fn the_index_changes_no_result_and_spares_reading_what_does_not_match() {
         "before:2025-11-07",
         "-on:2025-11-05 -from:ana",
         "-in:geral -acaso",
+        "-letras -ações",
+        "-trezeletras13 -\"a\"",
         "has:link",
         "-has:link",
         "has:file OR is:pinned OR is:saved",
@@ -488,4 +490,29 @@ fn a_text_file_is_indexed_without_waiting_for_more_entries() {
     mirror.follow(true);
     let folder = mirror.dir.path().join("search");
     wait_until("a segment has its word", || numbers_in(&folder) == [7].into());
+}
+
+#[test]
+fn the_index_rules_out_an_excluded_word_only_where_it_is_certain() {
+    let mut mirror = Mirror::new(NEVER);
+    let edited = mirror.say("geral", "plano draft");
+    let kept = ["plano", "plano -draft", "plano trezeletras13b"].map(|text| mirror.say("geral", text));
+    let (mut mirror, _) = filled(mirror, "plano myDrafts trezeletras13");
+    mirror.chat.must("ana", "edit", json!({"target": edited, "message": "plano final"}));
+    mirror.follow(true);
+    let expected = [kept[2], kept[1], kept[0], edited];
+    mirror.wait_until_it_finds("plano -draft", &expected);
+    mirror.wait_until_it_finds("-\"mydrafts\"", &expected);
+    mirror.wait_for_the_ranking_without_index("bia", "plano -draft");
+    assert_eq!(mirror.search("bia", "plano -\"trezeletras13\"").0, expected);
+}
+
+#[test]
+fn an_erasure_outdates_only_the_entries_near_it() {
+    let (mut mirror, first) = filled(Mirror::new(NEVER), "oi");
+    let deletion = mirror.chat.must("ana", "delete", json!({"target": first + 1000}));
+    let rewrite = |entries, after| last_rewrite(&mirror.chat.tables, &entries, after);
+    assert_eq!(rewrite(first + 1000..=first + 1000, deletion - 1), Some(deletion));
+    assert_eq!(rewrite(1..=deletion, deletion), None);
+    assert_eq!(rewrite(first..=first + 900, 0), None);
 }

@@ -15,13 +15,16 @@ import { View } from './view.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 
+/** More than a query can have, so that the servidor refuses whatever the field has cut. */
+const LONGEST_INPUT = 10_000;
+
 /** The search field and its results. */
 export class SearchPage extends View {
   /** Returns to where the user was. */
   leave = () => {};
 
   #input = h('input', {
-    type: 'search', name: 'query', placeholder: t.search.placeholder, 'aria-label': t.search.title, dir: 'auto', maxLength: 1000,
+    type: 'search', name: 'query', placeholder: t.search.placeholder, 'aria-label': t.search.title, dir: 'auto', maxLength: LONGEST_INPUT,
     autocomplete: 'off', autocapitalize: 'none', spellcheck: false, enterKeyHint: 'search',
     oninput: () => this.#input.value || this.client.search.start(''),
   });
@@ -104,7 +107,7 @@ export class SearchPage extends View {
     this.#query = query;
     setText(this.#status, this.#outcome());
     this.#status.classList.toggle('error', !!failure);
-    this.#retry.hidden = !failure;
+    this.#retry.hidden = !failure || failure.reason === 'query_too_long';
     this.#order.hidden = !query;
     for (const radio of this.#order.querySelectorAll('input')) radio.checked = radio.value === (isByRelevance ? 'relevance' : 'date');
     const caveats = [indexing !== undefined && t.search.indexing(indexing), isCutShort && (isByRelevance ? t.search.cutShort : t.search.nearCutShort)];

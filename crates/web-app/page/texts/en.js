@@ -56,6 +56,7 @@ const errors = {
   ...handles.refusals,
   ...mail.refusals,
   ...scheduled.refusals,
+  ...search.refusals,
   ...logins.refusals,
   ...setup.refusals,
   ...waiting.refusals,

@@ -44,6 +44,8 @@ fn words_that_were_deleted_just_before_a_crash_leave_the_index_after_it() {
     until("the text of the file is found", PATIENCE, || search(&ana, "preço").pop());
     assert_eq!(search(&bia, "planilha"), [Value::Null; 0]);
     assert_eq!(gateway.call("", "search", &json!({"query": "planilha"})).status, 401);
+    let too_long = gateway.call(&ana, "search", &json!({"query": "planilha ".repeat(64) + "-zebra"}));
+    assert_eq!(too_long.refusal(), (400, "query_too_long"));
     let (data, words) = (cluster.data("servidor-1"), ["zebrafalsa", "gatovelho", "planilha", "queijoraro"]);
     until("the index has the words", PATIENCE, || {
         let folder = data.join("search");

@@ -10,7 +10,8 @@ use papo_protocol::search::{Phrase, PhraseWord};
 
 use super::entries::Entries;
 use super::terms::{self, MAX_NUMBER, Place, Term};
-use crate::search::{Condition, Coverage, Criteria, Damaged, Facet, Scope, Segment};
+use crate::search::deadline::{TimedSegment, Unread};
+use crate::search::{Condition, Coverage, Criteria, Facet, Scope};
 use crate::views::Rows;
 use crate::views::reactions::ever_reacted;
 
@@ -52,7 +53,7 @@ fn is_another_time(&Coverage { times: (oldest, newest), .. }: &Coverage, conditi
 }
 
 pub(in crate::search) struct Finder<'a> {
-    segment: &'a dyn Segment,
+    segment: TimedSegment<'a>,
     coverage: Coverage,
     rows: &'a dyn Rows,
     criteria: &'a Criteria,
@@ -60,15 +61,15 @@ pub(in crate::search) struct Finder<'a> {
 
 impl<'a> Finder<'a> {
     pub(in crate::search) fn new(
-        segment: &'a dyn Segment,
+        segment: TimedSegment<'a>,
         rows: &'a dyn Rows,
         criteria: &'a Criteria,
     ) -> Self {
-        Self { segment, coverage: segment.coverage(), rows, criteria }
+        Self { segment, coverage: segment.segment.coverage(), rows, criteria }
     }
 
     /// The messages that may meet all of the criteria.
-    pub(in crate::search) fn candidates(&self) -> Result<Vec<Index>, Damaged> {
+    pub(in crate::search) fn candidates(&self) -> Result<Vec<Index>, Unread> {
         let Criteria { conditions, scope, .. } = self.criteria;
         let mut messages = Vec::new();
         if conditions.iter().any(|condition| is_another_time(&self.coverage, condition)) {
@@ -85,13 +86,13 @@ impl<'a> Finder<'a> {
     }
 
     /// The messages in the scope of the criteria.
-    pub(in crate::search) fn readable(&self) -> Result<Entries, Damaged> {
+    pub(in crate::search) fn readable(&self) -> Result<Entries, Unread> {
         let mut found = Entries::none(self.coverage.length());
         in_scope(self.segment, &self.criteria.scope, &mut found)?;
         Ok(found)
     }
 
-    pub(in crate::search) fn with_long_files(&self) -> Result<Entries, Damaged> {
+    pub(in crate::search) fn with_long_files(&self) -> Result<Entries, Unread> {
         let mut found = Entries::none(self.coverage.length());
         self.with_terms([terms::long_files()], &mut found)?;
         Ok(found)
@@ -102,12 +103,12 @@ impl<'a> Finder<'a> {
         &self,
         left: &mut Entries,
         all: impl IntoIterator<Item = &'c Condition>,
-    ) -> Result<(), Damaged> {
+    ) -> Result<(), Unread> {
         all.into_iter().try_for_each(|it| left.narrow(|left, found| self.add(it, left, found)))
     }
 
     /// Adds to `found` at least those of the entries that are `left` which meet the condition.
-    fn add(&self, condition: &Condition, left: &Entries, found: &mut Entries) -> Result<(), Damaged> {
+    fn add(&self, condition: &Condition, left: &Entries, found: &mut Entries) -> Result<(), Unread> {
         let segment = self.segment;
         match condition {
             Condition::Phrase(phrase) => with_phrase(segment, phrase, found)?,
@@ -140,19 +141,47 @@ impl<'a> Finder<'a> {
                 self.narrow(&mut left, all)?;
                 found.combine(&left, |found, left| found | left);
             }
-            Condition::Not(inner) if self.is_exact(inner) => {
-                let mut excluded = left.clone();
-                self.narrow(&mut excluded, [&**inner])?;
-                found.combine(&excluded, |found, excluded| found | !excluded);
+            Condition::Not(inner) => {
+                found.combine(&self.certain(inner, left)?, |found, excluded| found | !excluded);
             }
-            Condition::During(_) | Condition::Reaction(_) | Condition::Not(_) | Condition::Verbatim(_) => {
-                found.fill();
-            }
+            Condition::During(_) | Condition::Reaction(_) | Condition::Verbatim(_) => found.fill(),
         }
         Ok(())
     }
 
-    /// Whether the segment proposes no message too many, apart from edited ones. Only then can it rule messages out.
+    /// Those of the entries that are `left` which certainly meet the condition, unless they were edited. It may miss some.
+    fn certain(&self, condition: &Condition, left: &Entries) -> Result<Entries, Unread> {
+        let mut certain = left.clone();
+        certain.narrow(|left, found| {
+            match condition {
+                _ if self.is_exact(condition) => self.add(condition, left, found)?,
+                // Positions wrap around, so the index is never certain of several words.
+                Condition::Phrase(Phrase { words }) if words.len() == 1 => {
+                    let terms = terms::conclusive(&words[0]);
+                    self.segment.scan(&terms, &|_| true, &mut |_, places| found.insert(places))?;
+                }
+                Condition::Not(inner)
+                    if matches!(&**inner, Condition::Verbatim(piece) if terms::has_leading_minus(piece)) =>
+                {
+                    self.with_terms([terms::leading_minus()], found)?;
+                    found.combine(left, |with_minus, _| !with_minus);
+                }
+                Condition::Any(any) => {
+                    for alternative in any {
+                        found.combine(&self.certain(alternative, left)?, |found, more| found | more);
+                    }
+                }
+                Condition::All(all) => {
+                    *found = all.iter().try_fold(left.clone(), |left, each| self.certain(each, &left))?;
+                }
+                _ => {}
+            }
+            Ok(())
+        })?;
+        Ok(certain)
+    }
+
+    /// Whether the segment proposes no message too many, apart from edited ones.
     fn is_exact(&self, condition: &Condition) -> bool {
         match condition {
             Condition::From(_) | Condition::In(_) | Condition::Has(Facet::Link | Facet::Reply) => true,
@@ -165,7 +194,7 @@ impl<'a> Finder<'a> {
         times.contains(&self.coverage.times.0) && times.contains(&self.coverage.times.1)
     }
 
-    fn with_terms(&self, terms: impl IntoIterator<Item = Term>, found: &mut Entries) -> Result<(), Damaged> {
+    fn with_terms(&self, terms: impl IntoIterator<Item = Term>, found: &mut Entries) -> Result<(), Unread> {
         let ranges: Vec<_> = BTreeSet::from_iter(terms).into_iter().map(|term| term..=term).collect();
         self.segment.scan(&ranges, &|_| true, &mut |_, places| found.insert(places))
     }
@@ -180,7 +209,7 @@ impl<'a> Finder<'a> {
     }
 }
 
-fn in_scope(segment: &dyn Segment, scope: &Scope, found: &mut Entries) -> Result<(), Damaged> {
+fn in_scope(segment: TimedSegment<'_>, scope: &Scope, found: &mut Entries) -> Result<(), Unread> {
     let channels = scope.channels.first().zip(scope.channels.last());
     let channels = channels.map(|(first, last)| terms::channel(*first)..=terms::channel(*last));
     let private = terms::private(scope.reader, 0)..=terms::private(scope.reader, MAX_NUMBER);
@@ -191,10 +220,10 @@ fn in_scope(segment: &dyn Segment, scope: &Scope, found: &mut Entries) -> Result
 }
 
 pub(in crate::search) fn with_phrase(
-    segment: &dyn Segment,
+    segment: TimedSegment<'_>,
     phrase: &Phrase,
     found: &mut Entries,
-) -> Result<(), Damaged> {
+) -> Result<(), Unread> {
     let Some((last, others)) = phrase.words.split_last() else { return Ok(()) };
     // The places at which the words so far end, ascending.
     let mut ends: Option<Vec<Place>> = None;
@@ -212,23 +241,22 @@ pub(in crate::search) fn with_phrase(
 
 /// Passes on the places of a word; if there are `ends`, only those that follow one of them.
 fn follow(
-    segment: &dyn Segment,
+    segment: TimedSegment<'_>,
     ends: Option<&[Place]>,
     word: &PhraseWord,
     mut each: impl FnMut(&[Place]),
-) -> Result<(), Damaged> {
+) -> Result<(), Unread> {
     let terms = terms::matching(word);
     let Some(ends) = ends else { return segment.scan(&terms, &|_| true, &mut |_, places| each(places)) };
     let mut rest = ends;
     let mut keep = |place: Place| {
-        let entry = place & !0xff;
-        let before = entry | place.wrapping_sub(1) & 0xff;
+        let before = place & !0xff | place.wrapping_sub(1) & 0xff;
         // The places of one term are in order, and those of several are not.
-        let follows = if word.is_prefix || terms.len() > 1 {
+        let follows = if word.is_prefix || terms.len() > 1 || before > place {
             ends.binary_search(&before).is_ok()
         } else {
-            rest = &rest[rest.iter().take_while(|end| **end < entry).count()..];
-            rest.iter().take_while(|end| **end <= before).any(|end| *end == before)
+            rest = &rest[rest.iter().take_while(|end| **end < before).count()..];
+            rest.first() == Some(&before)
         };
         if follows {
             each(&[place]);

@@ -1,7 +1,7 @@
 //! Sets of the entries of a segment.
 
 use super::terms::Place;
-use crate::search::Damaged;
+use crate::search::deadline::Unread;
 
 /// Has a bit for each entry of a segment, by its offset from the first.
 #[derive(Clone)]
@@ -54,8 +54,8 @@ impl Entries {
     /// Keeps those that `find` inserts into another set. It is not called if none are left.
     pub(super) fn narrow(
         &mut self,
-        find: impl FnOnce(&Self, &mut Self) -> Result<(), Damaged>,
-    ) -> Result<(), Damaged> {
+        find: impl FnOnce(&Self, &mut Self) -> Result<(), Unread>,
+    ) -> Result<(), Unread> {
         if self.0.iter().any(|bits| *bits != 0) {
             let mut found = self.emptied();
             find(self, &mut found)?;

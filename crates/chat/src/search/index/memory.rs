@@ -13,7 +13,7 @@ use crate::views::{Tables, was_accepted};
 
 /// Building one ends at either limit, so that the search can look at its clock.
 const MAX_ENTRIES: usize = 1024;
-const MAX_POSTINGS: usize = 32 * 1024;
+const MAX_TEXT_BYTES: usize = 128 * 1024;
 
 pub(in crate::search) struct MemorySegment {
     coverage: Coverage,
@@ -32,10 +32,12 @@ impl MemorySegment {
         let first = entries[entries.len().saturating_sub(MAX_ENTRIES)];
         let mut times = (WallTime::NEVER, WallTime::from_nanos(i64::MIN));
         let mut postings = Vec::new();
-        while postings.len() < MAX_POSTINGS
+        let mut bytes = 0;
+        while bytes < MAX_TEXT_BYTES
             && let Some(index) = entries.pop_if(|index| *index >= first)
         {
             let Some(message) = Document::load(tables, index) else { continue };
+            bytes += message.texts().map(str::len).sum::<usize>();
             if scope.includes(message.timeline) && was_accepted(tables, &message.entry) {
                 terms::add(&mut postings, (index - first) as u16, &message);
                 times = (times.0.min(message.time), times.1.max(message.time));

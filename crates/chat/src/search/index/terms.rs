@@ -48,21 +48,36 @@ pub(super) const MAX_NUMBER: u64 = (1 << 48) - 1;
 /// The texts of a message's files are long if they have more bytes together.
 const LONG_FILES_BYTES: usize = 2048;
 
+/// The positions of words wrap around after so many, so only a longer text can have a posting twice.
+const POSITIONS: usize = 256;
+/// The binary logarithm of how many recent postings of such a text are remembered.
+const RECENT_BITS: u32 = 12;
+
 /// Every time zone begins its days on a quarter of an hour.
 const QUARTER_NANOS: i64 = 15 * 60 * 1_000_000_000;
 
 /// Adds the postings of a message, which is the entry `offset` of its segment.
-pub fn add(postings: &mut Vec<Posting>, offset: u16, message: &Document) {
+///
+/// Returns how many there are with their repetitions, which is a measure of the work.
+pub fn add(postings: &mut Vec<Posting>, offset: u16, message: &Document) -> usize {
     let place = |position: u8| Posting::from(offset) << 8 | Posting::from(position);
-    let mut position = 0_u8;
+    let (mut position, mut count) = (0_u8, 0);
     for text in message.texts() {
-        for word in Words::of(text).iter() {
-            postings.extend(pieces(word.folded).map(|(term, _)| term | place(position)));
+        let words = Words::of(text);
+        let mut of_text = TextPostings::new(&words);
+        for word in words.iter() {
+            of_text.add(word.folded, place(position));
             for part in word.parts(text) {
-                postings.extend(pieces(&[part, PART].concat()).map(|(term, _)| term | place(position)));
+                of_text.add(&[part, PART].concat(), place(position));
             }
             position = position.wrapping_add(1);
         }
+        count += of_text.count;
+        postings.append(&mut of_text.distinct());
+    }
+    let of_words = postings.len();
+    if message.texts().any(has_leading_minus) {
+        postings.push(leading_minus() | place(0));
     }
     postings.extend([author(message.author), time(message.time)].map(|term| term | place(0)));
     postings.extend(message.facets().iter().map(|it| facet(it) | place(0)));
@@ -76,6 +91,58 @@ pub fn add(postings: &mut Vec<Posting>, offset: u16, message: &Document) {
         }
         Timeline::Inbox(_) => {}
     }
+    count + postings.len() - of_words
+}
+
+/// The postings of one text. Dropping repetitions at once keeps the memory for a message's files small.
+struct TextPostings {
+    postings: Vec<Posting>,
+    /// By their hashes. It spares sorting most repetitions, and is empty for a short text.
+    recent: Vec<Posting>,
+    count: usize,
+}
+
+impl TextPostings {
+    fn new(words: &Words) -> Self {
+        let recent = if words.iter().len() > POSITIONS { vec![0; 1 << RECENT_BITS] } else { Vec::new() };
+        Self { postings: Vec::with_capacity(words.iter().len()), recent, count: 0 }
+    }
+
+    fn add(&mut self, word: &str, place: Posting) {
+        match from_bytes(word.as_bytes()) {
+            Some(term) => self.push(term | place),
+            None => pieces(word).for_each(|(term, _)| self.push(term | place)),
+        }
+    }
+
+    fn push(&mut self, posting: Posting) {
+        /// Fibonacci hashing multiplies by 2⁶⁴ divided by the golden ratio.
+        const FACTOR: u64 = 0x9e37_79b9_7f4a_7c15;
+        self.count += 1;
+        let hash = ((posting >> 64) as u64 ^ posting as u64).wrapping_mul(FACTOR);
+        match self.recent.get_mut((hash >> (u64::BITS - RECENT_BITS)) as usize) {
+            Some(recent) if *recent == posting => return,
+            Some(recent) => *recent = posting,
+            None => {}
+        }
+        self.postings.push(posting);
+    }
+
+    fn distinct(mut self) -> Vec<Posting> {
+        if !self.recent.is_empty() {
+            self.postings.sort_unstable();
+            self.postings.dedup();
+        }
+        self.postings
+    }
+}
+
+/// Whether a text may have a word with a minus before it, as `rm -rf` does. Excluding that word does not rule such a text out.
+pub(super) fn has_leading_minus(text: &str) -> bool {
+    text.match_indices('-').any(|(at, _)| {
+        !text[..at].ends_with(|c: char| c.is_ascii_alphanumeric())
+            && text[at + 1..].starts_with(|c: char| !c.is_whitespace())
+    })
 }
 
 /// The terms of which a message with this word, or with a word that begins so, has one.
@@ -90,6 +157,21 @@ pub(in crate::search) fn matching(wanted: &PhraseWord) -> Vec<RangeInclusive<Ter
     for form in wanted.forms.iter().chain([&wanted.folded]) {
         ranges.push(word(form, false));
         ranges.extend(wanted.may_be_part.then(|| word(&[form, PART].concat(), false)));
+    }
+    disjoint(ranges)
+}
+
+/// Those of the [`matching`] terms that only a match has. A term that is full may be the beginning of a longer word.
+pub(super) fn conclusive(wanted: &PhraseWord) -> Vec<RangeInclusive<Term>> {
+    let mut ranges = Vec::new();
+    // The range of a prefix has the parts of words too.
+    if wanted.is_prefix && wanted.may_be_part && wanted.folded.len() <= TERM_BYTES {
+        ranges.push(word(&wanted.folded, true));
+    }
+    for form in wanted.forms.iter().chain([&wanted.folded]) {
+        let as_part = wanted.may_be_part.then(|| [form, PART].concat());
+        let short = as_part.iter().chain([form]).filter(|spelling| spelling.len() < TERM_BYTES);
+        ranges.extend(short.map(|spelling| word(spelling, false)));
     }
     disjoint(ranges)
 }
@@ -113,6 +195,10 @@ pub(super) fn facet(facet: &Facet) -> Term {
 
 pub(super) fn long_files() -> Term {
     numbered(FACET, 5, 0)
+}
+
+pub(super) fn leading_minus() -> Term {
+    numbered(FACET, 6, 0)
 }
 
 pub(super) fn author(user: Index) -> Term {

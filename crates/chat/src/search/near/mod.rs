@@ -41,10 +41,9 @@ impl Forms {
     pub(super) fn has_same_stem(&self, written: &str) -> bool {
         let Some(word) = normalized(written) else { return false };
         if japanese::is_japanese(&word) {
-            let words = Words::of(&word);
             // A stem of one kana proves little.
             let is_reliable = word.chars().count() > 2 || !word.starts_with(japanese::is_hiragana);
-            return is_reliable && self.stems.iter().any(|stem| stem.spans(&word, &words).next().is_some());
+            return is_reliable && self.stems.iter().any(|stem| stem.find_in(&word).is_some());
         }
         self.unstemmed.contains(&folded(&word)) || self.own_stems.iter().any(|stem| stem.is_stem_of(&word))
     }

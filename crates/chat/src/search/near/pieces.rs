@@ -4,9 +4,6 @@ use papo_protocol::search::{Word, Words};
 
 use super::japanese::{is_compound_verb, is_hiragana, is_kanji, is_katakana};
 
-const MAX_PIECES: usize = 32;
-const MAX_TERM_CHARACTERS: usize = 512;
-
 /// Japanese particles of one kana.
 const PARTICLES: [char; 10] = ['の', 'は', 'が', 'を', 'に', 'へ', 'と', 'で', 'も', 'や'];
 
@@ -37,13 +34,12 @@ impl Script {
 
 /// The different pieces of a term, each of which has a word. Where a script does not mark the ends of words, they overlap.
 pub(in crate::search) fn pieces(typed: &str) -> Vec<&str> {
-    let end = typed.char_indices().nth(MAX_TERM_CHARACTERS).map_or(typed.len(), |(at, _)| at);
-    let words = Words::of(&typed[..end]);
+    let words = Words::of(typed);
     let words: Vec<_> = words.iter().collect();
     let mut pieces = Vec::new();
     for stretch in words.chunk_by(|_, next| next.is_joined) {
         for piece in split(typed, stretch).into_iter().map(|piece| written(typed, piece)) {
-            if pieces.len() < MAX_PIECES && !pieces.contains(&piece) {
+            if !pieces.contains(&piece) {
                 pieces.push(piece);
             }
         }

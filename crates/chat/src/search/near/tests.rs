@@ -1,4 +1,4 @@
-use papo_protocol::search::{Phrase, Words};
+use papo_protocol::search::Phrase;
 use proptest::prelude::*;
 
 use super::pieces::pieces;
@@ -13,8 +13,8 @@ enum Match {
 
 /// How a piece matches a text, with what plain search finds.
 fn matched(piece: &str, text: &str) -> Match {
-    let (forms, words) = (forms(piece), Words::of(text));
-    let find = |phrase: &Phrase| phrase.spans(text, &words).next();
+    let forms = forms(piece);
+    let find = |phrase: &Phrase| phrase.find_in(text);
     if Phrase::of(piece).variants(piece).iter().chain(&forms.spellings).find_map(find).is_some() {
         return Match::Word;
     }
@@ -103,8 +103,8 @@ fn a_term_is_split_into_useful_pieces() {
 }
 
 #[test]
-fn huge_terms_are_cut_short() {
-    assert_eq!(pieces(&String::from_iter('一'..'龠')).len(), 32);
+fn a_long_term_keeps_all_its_pieces_and_a_huge_word_has_no_stems() {
+    assert_eq!(pieces(&String::from_iter(('一'..).take(64))).len(), 63);
     assert_eq!(forms(&"Prüfungen".repeat(1000)).stems, []);
 }
 

@@ -5,13 +5,15 @@ use std::ops::RangeInclusive;
 
 use papo_protocol::log::Index;
 
+use super::OVERTIME;
 use super::lookup::{Lookup, Matches};
 use super::wanted::Wanted;
+use crate::search::deadline::{Deadline, TimedSegment, Unread};
 use crate::search::index::candidates::Finder;
 use crate::search::index::entries::Entries;
 use crate::search::index::memory::MemorySegment;
 use crate::search::stretch::Stretch;
-use crate::search::{Coverage, Criteria, Damaged, SearchIndex, Segment};
+use crate::search::{Coverage, Criteria, SearchIndex, Segment};
 use crate::views::Tables;
 use crate::views::rewrites::edited_since;
 
@@ -48,63 +50,79 @@ pub(super) struct Counts {
 }
 
 impl<'a> Corpus<'a> {
+    /// Adds parts, newest first. If it is late, it keeps those that are complete.
     pub(super) fn read(
+        &mut self,
         tables: &dyn Tables,
         index: &'a dyn SearchIndex,
         strict: &Criteria,
         wanted: &[Wanted],
-    ) -> Result<Self, Damaged> {
+    ) -> Result<(), Unread> {
         let wanted: &[_] = &wanted.iter().map(Lookup::new).collect::<Vec<_>>();
-        let mut corpus = Self::default();
+        let deadline = Deadline::at(index, OVERTIME);
         let mut stretches = Stretch::all(tables, index);
         stretches.sort_by_key(|stretch| Reverse((*stretch.micros.end(), *stretch.entries.end())));
         for Stretch { entries, .. } in stretches {
-            if corpus.must_end(index) {
+            if self.must_end(index) {
                 break;
             }
             let mut unindexed = match index.open(&entries) {
                 Some(segment) => {
                     let edited = edited_since(tables, &entries, segment.coverage().as_of);
-                    corpus.add(Part::new(segment, tables, strict, &entries, &edited)?, wanted)?;
+                    self.add(
+                        Part::new(segment, tables, strict, &entries, &edited, deadline)?,
+                        wanted,
+                        deadline,
+                    )?;
                     edited
                 }
                 None => entries.clone().collect(),
             };
             while !unindexed.is_empty()
-                && !corpus.must_end(index)
+                && !self.must_end(index)
                 && let Some(segment) = MemorySegment::take(tables, &strict.scope, &mut unindexed)
             {
-                corpus.bytes += segment.bytes();
-                corpus.add(Part::new(Box::new(segment), tables, strict, &entries, &[])?, wanted)?;
+                self.bytes += segment.bytes();
+                self.add(
+                    Part::new(Box::new(segment), tables, strict, &entries, &[], deadline)?,
+                    wanted,
+                    deadline,
+                )?;
             }
         }
-        while let Some(part) = corpus.ruled_out.pop()
-            && !corpus.must_end(index)
+        while let Some(part) = self.ruled_out.pop()
+            && !self.must_end(index)
         {
-            corpus.count(part, wanted)?;
+            self.count(part, wanted, deadline)?;
         }
-        Ok(corpus)
+        Ok(())
     }
 
     fn must_end(&mut self, index: &dyn SearchIndex) -> bool {
-        // A search that has waited for others still gets its first part.
+        // A search that was held up still gets its first part.
         self.is_cut_short |= self.bytes > MAX_BYTES || self.bytes > 0 && index.time_used() >= TIME_SHARE;
         self.is_cut_short
     }
 
-    fn add(&mut self, part: Part<'a>, wanted: &[Lookup<'_>]) -> Result<(), Damaged> {
+    fn add(&mut self, part: Part<'a>, wanted: &[Lookup<'_>], deadline: Deadline<'_>) -> Result<(), Unread> {
         self.bytes += 3 * part.readable.bytes();
         if part.allowed.count() > 0 {
-            self.count(part, wanted)?;
+            self.count(part, wanted, deadline)?;
         } else if part.readable.count() > 0 {
             self.ruled_out.push(part);
         }
         Ok(())
     }
 
-    fn count(&mut self, mut part: Part<'a>, wanted: &[Lookup<'_>]) -> Result<(), Damaged> {
+    fn count(
+        &mut self,
+        mut part: Part<'a>,
+        wanted: &[Lookup<'_>],
+        deadline: Deadline<'_>,
+    ) -> Result<(), Unread> {
+        let segment = TimedSegment { segment: &*part.segment, deadline };
         part.matches =
-            wanted.iter().map(|word| word.find(&*part.segment, &part.readable)).collect::<Result<_, _>>()?;
+            wanted.iter().map(|word| word.find(segment, &part.readable)).collect::<Result<_, _>>()?;
         self.bytes += 2 * wanted.len() * part.readable.bytes();
         self.parts.push(part);
         Ok(())
@@ -130,9 +148,10 @@ impl<'a> Part<'a> {
         strict: &Criteria,
         entries: &RangeInclusive<Index>,
         outdated: &[Index],
-    ) -> Result<Self, Damaged> {
+        deadline: Deadline<'_>,
+    ) -> Result<Self, Unread> {
         let Coverage { first, last, .. } = segment.coverage();
-        let finder = Finder::new(&*segment, tables, strict);
+        let finder = Finder::new(TimedSegment { segment: &*segment, deadline }, tables, strict);
         let mut readable = finder.readable()?;
         let outside = (first..*entries.start()).chain(entries.end() + 1..=last);
         for entry in outside.chain(outdated.iter().copied()) {

@@ -5,10 +5,10 @@ use std::ops::RangeInclusive;
 use papo_protocol::search::Phrase;
 
 use super::wanted::{Likeness, Wanted};
+use crate::search::deadline::{TimedSegment, Unread};
 use crate::search::index::candidates::with_phrase;
 use crate::search::index::entries::Entries;
 use crate::search::index::terms::{self, Term};
-use crate::search::{Damaged, Segment};
 
 /// The readable messages with a wanted word.
 pub(super) struct Matches {
@@ -40,7 +40,7 @@ impl<'a> Lookup<'a> {
         Self { terms: terms::disjoint(all), close_terms: terms::disjoint(close), phrases }
     }
 
-    pub(super) fn find(&self, segment: &dyn Segment, readable: &Entries) -> Result<Matches, Damaged> {
+    pub(super) fn find(&self, segment: TimedSegment<'_>, readable: &Entries) -> Result<Matches, Unread> {
         let mut close = readable.emptied();
         let mut others = readable.emptied();
         segment.scan(&self.terms, &|_| true, &mut |term, places| {

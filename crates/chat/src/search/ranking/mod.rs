@@ -16,9 +16,10 @@ mod wanted;
 use papo_protocol::search::Phrase;
 
 use self::corpus::Corpus;
-use self::score::Weight;
+use self::score::{Scorer, Weight};
 use self::shortlist::Shortlist;
-use self::wanted::Wanted;
+use super::checker::Checker;
+use super::deadline::{Deadline, Unread};
 use super::newest_first::Moment;
 use crate::search::{Condition, Criteria, Damaged, Document, SearchIndex};
 use crate::views::{Tables, was_accepted};
@@ -27,8 +28,10 @@ use crate::views::{Tables, was_accepted};
 const SCORED: usize = 200;
 /// A message counts as one more for so many bytes of its files' texts.
 const BYTES_PER_MESSAGE: usize = 20 * 1024;
-/// So many are read even if the search is late, or all its counting would be lost.
+/// So many are read even if the search is late, or all its counting would be lost. That does not hold for the texts of files.
 const ALWAYS_READ: usize = 20;
+/// The share of its time at which a search gives up even a segment that it has begun to count, and the excerpts of its hits.
+pub(super) const OVERTIME: f32 = 1.25;
 
 /// A query with ids instead of names, for either order.
 pub(super) struct Question {
@@ -56,6 +59,8 @@ pub(super) struct Ranking {
 pub(super) struct Ranked {
     pub(super) message: Document,
     pub(super) highlights: Vec<String>,
+    /// Whether a search by date does not find it.
+    pub(super) is_near: bool,
     score: f32,
     moment: Moment,
 }
@@ -63,7 +68,7 @@ pub(super) struct Ranked {
 pub(super) fn rank(tables: &dyn Tables, index: &dyn SearchIndex, question: &Question) -> Ranking {
     let strict = Criteria { conditions: question.strict.clone(), ..question.criteria.clone() };
     loop {
-        match try_rank(tables, index, &strict, wanted::all(&question.words)) {
+        match try_rank(tables, index, question, &strict) {
             Ok(ranking) => return ranking,
             Err(Damaged) if index.time_used() >= 1.0 => {
                 return Ranking { hits: Vec::new(), is_cut_short: true };
@@ -77,30 +82,43 @@ pub(super) fn rank(tables: &dyn Tables, index: &dyn SearchIndex, question: &Ques
 fn try_rank(
     tables: &dyn Tables,
     index: &dyn SearchIndex,
+    question: &Question,
     strict: &Criteria,
-    mut wanted: Vec<Wanted>,
 ) -> Result<Ranking, Damaged> {
-    let mut corpus = Corpus::read(tables, index, strict, &wanted)?;
-    typos::correct(&mut corpus, index, &mut wanted)?;
+    let mut wanted = wanted::all(&question.words);
+    let mut corpus = Corpus::default();
+    let counted = corpus.read(tables, index, strict, &wanted);
+    match counted.and_then(|()| typos::correct(&mut corpus, index, &mut wanted)) {
+        Ok(()) => {}
+        Err(Unread::Late) => corpus.is_cut_short = true,
+        Err(Unread::Damaged) => return Err(Damaged),
+    }
     let weights: Vec<_> =
         wanted.iter().enumerate().map(|(number, word)| Weight::new(word, corpus.counts(number))).collect();
     let mut ranking = Ranking { hits: Vec::new(), is_cut_short: corpus.is_cut_short };
+    let scorer = Scorer::new(&wanted, &weights);
+    let (strict, exact) = (Checker::new(strict), Checker::new(&question.criteria));
+    let deadline = Deadline::at(index, 1.0);
     let mut read = 0;
     let mut scored = 0;
-    Shortlist::new(corpus, &weights).read(tables, |moment, entry| {
+    let shortlist = Shortlist::new(corpus, &weights);
+    let finished = shortlist.read(tables, Deadline::at(index, OVERTIME), |moment, entry| {
         if let Some(message) = Document::of(tables, entry)
             && was_accepted(tables, &message.entry)
-            && let Some(mut highlights) = strict.highlights(tables, &message)
-            && let Some(score) = score::bm25(&message, &wanted, &weights, &mut highlights)
+            && let Some(mut highlights) = strict.highlights(tables, &message, deadline)?
+            && let Some(score) = scorer.bm25(&message, &mut highlights, deadline)?
         {
+            let is_near = exact.highlights(tables, &message, deadline)?.is_none();
             scored += 1 + message.file_texts().map(str::len).sum::<usize>() / BYTES_PER_MESSAGE;
-            ranking.hits.push(Ranked { message, highlights, score, moment });
+            ranking.hits.push(Ranked { message, highlights: highlights.pieces, is_near, score, moment });
         }
         read += 1;
-        let is_late = read >= ALWAYS_READ && index.time_used() >= 1.0;
-        ranking.is_cut_short |= is_late;
-        scored < SCORED && !is_late
+        if read >= ALWAYS_READ {
+            deadline.check()?;
+        }
+        Ok(scored < SCORED)
     });
+    ranking.is_cut_short |= finished.is_err();
     ranking.hits.sort_by(|one, other| other.score.total_cmp(&one.score).then(other.moment.cmp(&one.moment)));
     Ok(ranking)
 }

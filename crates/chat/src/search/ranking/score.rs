@@ -1,14 +1,14 @@
 //! Scores a message with BM25, in the variant BM25+: a match is worth something however long its text is.
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::ops::Range;
+use std::collections::BTreeMap;
 
-use papo_protocol::search::{Phrase, Words};
+use papo_protocol::search::{Match, Matcher, Words};
 
 use super::corpus::Counts;
 use super::wanted::{Likeness, Wanted};
 use crate::search::Document;
-use crate::search::criteria::add_highlight;
+use crate::search::deadline::{Deadline, Late};
+use crate::search::highlights::Highlights;
 
 const K1: f32 = 1.2;
 const B: f32 = 0.75;
@@ -59,77 +59,89 @@ impl Weight {
     }
 }
 
-/// Returns the score, unless nothing matches, and adds the matches to the highlights.
-///
-/// Each word counts in the text where it scores best, so a long file does not weaken the message that it came with.
-pub(super) fn bm25(
-    message: &Document,
-    wanted: &[Wanted],
-    weights: &[Weight],
-    highlights: &mut Vec<String>,
-) -> Option<f32> {
-    let mut best = vec![0.0_f32; wanted.len()];
-    // The rarest words come first, because highlights are limited, and an excerpt is to show those.
-    let mut order: Vec<_> = (0..wanted.len()).collect();
-    order.sort_by(|one, other| weights[*other].any.total_cmp(&weights[*one].any));
-    for text in message.texts().map(SplitText::of) {
-        for &number in &order {
-            best[number] = best[number].max(text.score(&wanted[number], &weights[number], highlights));
-        }
+/// The wanted words, prepared for scoring many messages.
+pub(super) struct Scorer<'a> {
+    /// The rarest come first, because highlights are limited, and an excerpt is to show those.
+    wanted: Vec<(&'a Wanted, &'a Weight)>,
+    /// Has their patterns in the same order.
+    matcher: Matcher,
+    patterns: usize,
+}
+
+impl<'a> Scorer<'a> {
+    pub(super) fn new(wanted: &'a [Wanted], weights: &'a [Weight]) -> Self {
+        let mut wanted: Vec<_> = wanted.iter().zip(weights).collect();
+        wanted.sort_by(|(_, one), (_, other)| other.any.total_cmp(&one.any));
+        let phrases = wanted.iter().flat_map(|(word, _)| &word.patterns).map(|(_, phrase)| phrase);
+        Self { patterns: phrases.clone().count(), matcher: Matcher::new(phrases), wanted }
     }
-    Some(best.iter().sum()).filter(|score| *score > 0.0)
+
+    /// Returns the score, unless nothing matches, and adds the matches to the highlights.
+    ///
+    /// Each word counts in the text where it scores best, so a long file does not weaken the message that it came with.
+    pub(super) fn bm25(
+        &self,
+        message: &Document,
+        highlights: &mut Highlights,
+        deadline: Deadline<'_>,
+    ) -> Result<Option<f32>, Late> {
+        let mut best = vec![0.0_f32; self.wanted.len()];
+        for text in message.texts_until(deadline) {
+            let text = text?;
+            let text = SplitText { text, words: Words::of(text) };
+            let matches = self.matches(&text);
+            let mut rest = &matches[..];
+            for ((word, weight), best) in self.wanted.iter().zip(&mut best) {
+                let matches = rest.split_off(..word.patterns.len()).expect("each pattern has a list");
+                *best = best.max(text.score(word, weight, matches, highlights));
+            }
+        }
+        Ok(Some(best.iter().sum()).filter(|score| *score > 0.0))
+    }
+
+    /// The first matches of each pattern.
+    fn matches(&self, text: &SplitText<'_>) -> Vec<Vec<Match>> {
+        let mut matches = vec![Vec::new(); self.patterns];
+        self.matcher.find(text.text, &text.words, |found| {
+            let of_pattern = &mut matches[found.phrase];
+            of_pattern.push(found);
+            of_pattern.len() < MAX_MATCHES
+        });
+        matches
+    }
 }
 
 struct SplitText<'a> {
     text: &'a str,
     words: Words,
-    length: usize,
-    /// The positions of the words by the first letters of their parts, so that a pattern is tried only where it can match.
-    initials: BTreeMap<char, Vec<usize>>,
 }
 
-impl<'a> SplitText<'a> {
-    fn of(text: &'a str) -> Self {
-        let words = Words::of(text);
-        let mut initials = BTreeMap::<_, Vec<_>>::new();
-        for (position, word) in words.iter().enumerate() {
-            let parts = word.parts(text).into_iter().chain([word.folded]);
-            for initial in parts.filter_map(|part| part.chars().next()) {
-                initials.entry(initial).or_default().push(position);
-            }
-        }
-        let length = words.iter().count();
-        Self { text, words, length, initials }
-    }
-
-    fn score(&self, word: &Wanted, weight: &Weight, highlights: &mut Vec<String>) -> f32 {
+impl SplitText<'_> {
+    /// Takes the matches of each of the word's patterns.
+    fn score(
+        &self,
+        word: &Wanted,
+        weight: &Weight,
+        matches: &[Vec<Match>],
+        highlights: &mut Highlights,
+    ) -> f32 {
         let mut by_position = BTreeMap::<usize, f32>::new();
-        for (likeness, phrase) in &word.patterns {
-            for (position, span) in self.matches(phrase).take(MAX_MATCHES) {
-                let worth = by_position.entry(position).or_default();
+        for ((likeness, _), matches) in word.patterns.iter().zip(matches) {
+            for Match { position, span, .. } in matches {
+                let worth = by_position.entry(*position).or_default();
                 // Stemming a match takes long, and could not raise this one.
                 if *likeness != Likeness::Close && *worth >= weight.any * SAME_STEM {
                     continue;
                 }
-                let written = &self.text[span];
-                let first_folded = self.words.get(position).map_or("", |first| first.folded);
+                let written = &self.text[span.clone()];
+                let first_folded = self.words.get(*position).map_or("", |first| first.folded);
                 *worth = worth.max(weight.of_match(word, *likeness, written, first_folded));
-                add_highlight(highlights, written);
+                highlights.add(written);
             }
         }
         let Some(best) = by_position.values().copied().reduce(f32::max) else { return 0.0 };
         let frequency = by_position.values().sum::<f32>() / best;
-        let saturation = K1 * (1.0 - B + B * self.length as f32 / AVERAGE_WORDS);
+        let saturation = K1 * (1.0 - B + B * self.words.iter().len() as f32 / AVERAGE_WORDS);
         best * (DELTA + frequency * (K1 + 1.0) / (frequency + saturation))
-    }
-
-    /// The first position and the bytes of each match.
-    fn matches(&self, phrase: &Phrase) -> impl Iterator<Item = (usize, Range<usize>)> {
-        let first = &phrase.words[0];
-        let spellings = first.forms.iter().chain([&first.folded]);
-        let initials: BTreeSet<_> = spellings.filter_map(|spelling| spelling.chars().next()).collect();
-        let positions = initials.into_iter().filter_map(|initial| self.initials.get(&initial)).flatten();
-        positions
-            .filter_map(move |position| Some((*position, phrase.span_at(self.text, &self.words, *position)?)))
     }
 }

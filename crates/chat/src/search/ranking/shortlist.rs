@@ -5,6 +5,7 @@ use papo_protocol::log::{Entry, Index};
 use super::corpus::{Corpus, Part};
 use super::score::{IN_LONG_TEXT, Weight};
 use crate::search::Coverage;
+use crate::search::deadline::{Deadline, Late};
 use crate::search::newest_first::{Moment, NewestFirst};
 use crate::search::stretch::Stretch;
 use crate::views::Tables;
@@ -34,18 +35,24 @@ impl Shortlist {
     }
 
     /// Passes on the entries with the most points first, and the newer of two equals, until `each` returns false.
-    pub(super) fn read(mut self, tables: &dyn Tables, mut each: impl FnMut(Moment, Entry) -> bool) {
+    pub(super) fn read(
+        mut self,
+        tables: &dyn Tables,
+        deadline: Deadline<'_>,
+        mut each: impl FnMut(Moment, Entry) -> Result<bool, Late>,
+    ) -> Result<(), Late> {
         while let Some(best @ 1..) = self.0.iter().map(|tally| tally.best).max() {
             let mut leading: Vec<_> = self.0.iter_mut().filter(|tally| tally.best == best).collect();
             let stretches: Vec<Stretch> = leading.iter().map(|tally| tally.coverage.into()).collect();
-            for (moment, entry) in
-                NewestFirst::new(tables, &stretches, None, |number| leading[number].take_best())
-            {
-                if !each(moment, entry) {
-                    return;
+            let candidates = |number: usize, _: Deadline<'_>| Ok(leading[number].take_best());
+            let mut entries = NewestFirst::new(tables, &stretches, None, candidates);
+            while let Some((moment, entry)) = entries.next(deadline)? {
+                if !each(moment, entry)? {
+                    return Ok(());
                 }
             }
         }
+        Ok(())
     }
 }
 

@@ -11,9 +11,10 @@ use papo_protocol::search::Phrase;
 use super::corpus::{Corpus, Counts};
 use super::lookup::Lookup;
 use super::wanted::{Likeness, Wanted, patterns_of};
+use crate::search::SearchIndex;
+use crate::search::deadline::{Deadline, TimedSegment, Unread};
 use crate::search::index::terms::{self, Term};
 use crate::search::syntax::folded;
-use crate::search::{Damaged, SearchIndex};
 
 /// A shorter word is one typo away from too many others.
 const LETTERS: RangeInclusive<usize> = 4..=32;
@@ -23,7 +24,6 @@ const SHORTEST_PREFIX: usize = 6;
 const RARE: usize = 3;
 const COMMONER: usize = 5;
 /// These bound the work of one search.
-const MAX_SUSPECTS: usize = 16;
 const MAX_CORRECTIONS: usize = 12;
 const TIME_SHARE: f32 = 0.85;
 
@@ -31,12 +31,13 @@ const TIME_SHARE: f32 = 0.85;
 const ALPHABETS: [RangeInclusive<char>; 5] =
     ['a'..='z', '\u{3b1}'..='\u{3c9}', '\u{430}'..='\u{45f}', '\u{5d0}'..='\u{5ea}', '\u{621}'..='\u{64a}'];
 
-/// Adds corrections to the wanted words that hardly occur, and counts those again.
+/// Adds corrections to the wanted words that hardly occur, and counts those again. If it is late, the earlier corrections hold.
 pub(super) fn correct(
     corpus: &mut Corpus<'_>,
     index: &dyn SearchIndex,
     wanted: &mut [Wanted],
-) -> Result<(), Damaged> {
+) -> Result<(), Unread> {
+    let deadline = Deadline::at(index, TIME_SHARE);
     let may_be_wrong = |word: &Wanted| word.is_plain() && LETTERS.contains(&word.folded.chars().count());
     let suspects: BTreeSet<_> = (0..wanted.len())
         .filter(|number| may_be_wrong(&wanted[*number]))
@@ -44,31 +45,33 @@ pub(super) fn correct(
         .filter(|(counts, _)| counts.close <= RARE)
         .map(|(counts, number)| (counts.close + counts.others, number))
         .collect();
-    for (_, number) in suspects.into_iter().take(MAX_SUSPECTS) {
-        if index.time_used() >= TIME_SHARE {
-            corpus.is_cut_short = true;
-            break;
-        }
+    for (_, number) in suspects {
         let word = &mut wanted[number];
-        let patterns = corrections(corpus, &word.folded, corpus.counts(number))?;
+        let patterns = corrections(corpus, &word.folded, corpus.counts(number), deadline)?;
         word.patterns.extend(patterns);
         let lookup = Lookup::new(word);
         for part in &mut corpus.parts {
-            part.matches[number] = lookup.find(&*part.segment, &part.readable)?;
+            part.matches[number] =
+                lookup.find(TimedSegment { segment: &*part.segment, deadline }, &part.readable)?;
         }
     }
     Ok(())
 }
 
 /// What else to look for, if a word has these counts.
-fn corrections(corpus: &Corpus<'_>, word: &str, counts: Counts) -> Result<Vec<(Likeness, Phrase)>, Damaged> {
+fn corrections(
+    corpus: &Corpus<'_>,
+    word: &str,
+    counts: Counts,
+    deadline: Deadline<'_>,
+) -> Result<Vec<(Likeness, Phrase)>, Unread> {
     // A correction takes the place of a word that finds nothing at all.
     let worth = |likeness| if counts.close + counts.others == 0 { likeness } else { Likeness::Corrected };
     let neighbours = neighbours(word);
     let splits: Vec<_> =
         word.char_indices().skip(1).map(|(at, _)| word.split_at(at)).filter(|_| counts.close == 0).collect();
     let halves = splits.iter().flat_map(|(first, second)| [*first, *second]);
-    let uses = Uses::count(corpus, neighbours.iter().map(String::as_str).chain(halves))?;
+    let uses = Uses::count(corpus, neighbours.iter().map(String::as_str).chain(halves), deadline)?;
 
     let mut known: Vec<_> =
         neighbours.iter().filter(|other| uses.of(other) > COMMONER * counts.close).collect();
@@ -125,14 +128,22 @@ fn may_be_prefix(word: &str) -> bool {
 struct Uses(BTreeMap<Term, usize>);
 
 impl Uses {
-    fn count<'a>(corpus: &Corpus<'_>, words: impl Iterator<Item = &'a str>) -> Result<Self, Damaged> {
+    fn count<'a>(
+        corpus: &Corpus<'_>,
+        words: impl Iterator<Item = &'a str>,
+        deadline: Deadline<'_>,
+    ) -> Result<Self, Unread> {
         let ranges = terms::disjoint(words.map(|word| terms::word(word, may_be_prefix(word))).collect());
         let mut uses = BTreeMap::new();
         for part in &corpus.parts {
-            part.segment.scan(&ranges, &|_| true, &mut |term, places| {
-                *uses.entry(term).or_default() +=
-                    places.iter().filter(|place| part.readable.contains(**place)).count();
-            })?;
+            TimedSegment { segment: &*part.segment, deadline }.scan(
+                &ranges,
+                &|_| true,
+                &mut |term, places| {
+                    *uses.entry(term).or_default() +=
+                        places.iter().filter(|place| part.readable.contains(**place)).count();
+                },
+            )?;
         }
         Ok(Self(uses))
     }

@@ -4,7 +4,7 @@ use papo_protocol::search::Phrase;
 
 use super::TypedWords;
 use crate::search::near::{self, Forms};
-use crate::search::syntax::{MAX_WORDS, folded};
+use crate::search::syntax::folded;
 
 /// How much it adds that the pieces of a term, such as `kubuntu-desktop`, stand together.
 const TOGETHER: f32 = 0.3;
@@ -69,7 +69,6 @@ pub(super) fn all(terms: &[TypedWords]) -> Vec<Wanted> {
         let is_literal = typed.len() > LONGEST_TERM || phrase.words.iter().any(|word| word.is_prefix);
         let mut pieces = if is_literal { Vec::new() } else { near::pieces(typed) };
         pieces.retain(|piece| !folded(piece).is_empty());
-        pieces.truncate(MAX_WORDS.saturating_sub(wanted.len()));
         match pieces[..] {
             [] => wanted.push(Wanted::literal(variants, 1.0)),
             [only] if folded(only) == folded(typed) => {}

@@ -6,13 +6,14 @@ use super::search::find::{self, Found, Hit};
 use super::search::{page, resolve_search};
 use crate::query::{Asker, Plan, QueryRule};
 use crate::search::SearchIndex;
-use crate::search::ranking::{Question, rank};
+use crate::search::deadline::{Deadline, Late};
+use crate::search::ranking::{OVERTIME, Question, Ranked, Ranking, rank};
 use crate::views::Tables;
 
 impl QueryRule for RankedSearch {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let user = asker.user()?;
-        let (question, nothing) = resolve_search(&self.0, &asker, user);
+        let (question, nothing) = resolve_search(&self.0, &asker, user)?;
         let Some(mut question) = question else {
             let reply = RankedPage { page: nothing, ..RankedPage::default() };
             return Ok(Plan::Reply(QueryReply::RankedSearch(Box::new(reply))));
@@ -45,14 +46,17 @@ fn best(tables: &dyn Tables, index: &dyn SearchIndex, question: &Question, limit
         let found = find::page(tables, index, &question.criteria, None, limit);
         return Best { cut_short: found.next.is_some() && found.hits.len() < limit, found, near: Vec::new() };
     }
-    let ranking = rank(tables, index, question);
+    let Ranking { hits, mut is_cut_short } = rank(tables, index, question);
     let mut found = Found { hits: Vec::new(), next: None, indexing: index.progress() };
     let mut near = Vec::new();
-    for hit in ranking.hits.into_iter().take(limit) {
-        if question.criteria.highlights(tables, &hit.message).is_none() {
-            near.push(hit.message.entry.index);
+    for Ranked { message, highlights, is_near, .. } in hits.into_iter().take(limit) {
+        let Some(mut hit) = Hit::load(tables, &message, highlights) else { continue };
+        match message.excerpts(&hit.highlights, Deadline::at(index, OVERTIME)) {
+            Ok(excerpts) => hit.excerpts = excerpts,
+            Err(Late) => is_cut_short = true,
         }
-        found.hits.extend(Hit::load(tables, &hit.message, hit.highlights));
+        near.extend(is_near.then_some(message.entry.index));
+        found.hits.push(hit);
     }
-    Best { found, near, cut_short: ranking.is_cut_short }
+    Best { found, near, cut_short: is_cut_short }
 }

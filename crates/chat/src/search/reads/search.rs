@@ -18,7 +18,7 @@ use crate::{ChatState, channels};
 impl QueryRule for Search {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let user = asker.user()?;
-        let (question, nothing) = resolve_search(self, &asker, user);
+        let (question, nothing) = resolve_search(self, &asker, user)?;
         let Some(Question { mut criteria, .. }) = question else {
             return Ok(Plan::Reply(QueryReply::Search(Box::new(nothing))));
         };
@@ -41,9 +41,9 @@ pub(super) fn resolve_search(
     query: &Search,
     asker: &Asker<'_>,
     user: Index,
-) -> (Option<Question>, SearchPage) {
+) -> Result<(Option<Question>, SearchPage), Refusal> {
     let calendar = Calendar { now: asker.time, utc_offset: query.utc_offset.unwrap_or(0) };
-    filters::resolve(asker.chat, user, calendar, &parse(&query.query))
+    filters::resolve(asker.chat, user, calendar, &parse(&query.query)?)
 }
 
 pub(super) fn page(

@@ -2,7 +2,7 @@
 
 use papo_protocol::query::{BadKey, QueryHandler, RankedSearch, Search};
 
-use super::search::{Impatient, answer, import};
+use super::search::{Impatient, answer, import, say_with_files};
 use super::*;
 
 fn ranked(chat: &mut MemoryChat, query: &str) -> Value {
@@ -149,4 +149,22 @@ fn a_late_ranking_has_the_newest_hits_and_says_that_it_was_cut_short() {
         RankedSearch::from(Search { before: Some(newest), ..keys }).check(),
         Err(BadKey::Range("before"))
     );
+}
+
+#[test]
+fn a_late_ranking_reads_no_texts_of_files() {
+    let mut chat = team();
+    say_with_files(&mut chat, &"the budget ".repeat(50));
+    let short = say(&mut chat, "ana", "geral", "budget");
+    let query = RankedSearch::from(Search { query: "budget".to_owned(), ..Search::default() });
+    let page = answer(&mut chat, &query, &Impatient::every(1));
+    assert_eq!((indices(&page["messages"]), &page["cut_short"]), (vec![short], &json!(true)));
+}
+
+#[test]
+fn the_last_words_of_a_long_query_count_too() {
+    let sentence = String::from_iter(('一'..).take(64));
+    assert_eq!(order(&[&String::from_iter(sentence.chars().skip(62))], &sentence), [0]);
+    let unknown: String = ('a'..='t').map(|letter| format!("qqq{letter} ")).collect();
+    assert_eq!(order(&["budget"], &format!("{unknown} budgte")), [0]);
 }

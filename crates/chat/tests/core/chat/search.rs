@@ -5,11 +5,11 @@ use std::ops::RangeInclusive;
 use std::time::Duration;
 
 use papo_chat::query::{Asker, Plan};
-use papo_chat::search::{Coverage, SearchIndex, Segment};
+use papo_chat::search::{Coverage, Document, SearchIndex, Segment, terms};
 use papo_fuzz::samples::{name, operation_at};
 use papo_protocol::log::Payload;
 use papo_protocol::query::{BadKey, QueryHandler, Search};
-use papo_protocol::search::highlighted_spans;
+use papo_protocol::search::{Matcher, Phrase, Words, highlighted_spans};
 use proptest::prelude::*;
 
 use super::*;
@@ -352,11 +352,16 @@ fn a_message_is_found_as_it_is_now_with_the_names_of_its_files() {
 }
 
 /// Is late at every so many looks.
-pub(super) struct Impatient(Cell<u32>, u32);
+pub(super) struct Impatient {
+    looks: Cell<u32>,
+    period: u32,
+    /// How many stretches were asked for.
+    opened: Cell<u32>,
+}
 
 impl Impatient {
     pub(super) fn every(looks: u32) -> Self {
-        Self(Cell::new(1), looks)
+        Self { looks: Cell::new(1), period: looks, opened: Cell::new(0) }
     }
 }
 
@@ -366,11 +371,12 @@ impl SearchIndex for Impatient {
     }
 
     fn open(&self, _: &RangeInclusive<Index>) -> Option<Box<dyn Segment + '_>> {
+        self.opened.set(self.opened.get() + 1);
         None
     }
 
     fn time_used(&self) -> f32 {
-        self.0.replace(self.0.get() + 1).is_multiple_of(self.1).into()
+        self.looks.replace(self.looks.get() + 1).is_multiple_of(self.period).into()
     }
 
     fn progress(&self) -> Option<u8> {
@@ -476,13 +482,116 @@ proptest! {
 }
 
 #[test]
-fn a_query_as_long_as_a_request_is_searched_by_its_beginning() {
+fn a_query_is_searched_whole_up_to_its_limits_and_refused_beyond_them() {
     let mut chat = team();
-    let words: Vec<_> = (0..9000).map(|number| format!("w{number}")).collect();
-    let said = say(&mut chat, "ana", "geral", &words[..100].join(" "));
-    for query in [words.join(" "), words.join("-"), "from:ana ".repeat(7000)] {
-        assert_eq!(hits(&mut chat, "bia", &query), [said]);
-        let ranked = chat.ask("bia", "ranked_search", json!({"query": query})).unwrap();
-        assert_eq!(indices(&ranked["messages"]), [said]);
+    let words = |count, joint| (0..count).map(|number| format!("w{number}")).collect::<Vec<_>>().join(joint);
+    let han = |count| String::from_iter(('一'..).take(count));
+    let file = chat.upload("ana", "ata.pdf", b"GIF", true).unwrap();
+    let text = format!("{} {}", words(65, " "), han(65));
+    let said = chat.must("ana", "publish", json!({"channel": "geral", "message": text, "files": [file]}));
+    say(&mut chat, "caio", "geral", &format!("{} draft", words(63, " ")));
+    for (longest, too_long) in [
+        (words(63, " ") + " -draft", words(64, " ") + " -draft"),
+        (words(64, "-"), words(65, "-")),
+        (format!("\"{}\"", words(64, " ")), format!("\"{}\"", words(65, " "))),
+        (han(64), han(65)),
+        ("in:geral ".repeat(39) + "from:ana", "in:geral ".repeat(40) + "from:ana"),
+        (words(64, " ") + &" has:file".repeat(40), words(64, " ") + " on:click"),
+        (format!("ext:{},pdf", words(1000, ",")), format!("ext:{},pdf", words(2000, ","))),
+        ("?".repeat(8188) + " w64", "?".repeat(8189) + " w64"),
+    ] {
+        for read in ["search", "ranked_search"] {
+            let page = chat.ask("bia", read, json!({"query": longest})).unwrap();
+            let mut exact = indices(&page["messages"]);
+            if read == "ranked_search" {
+                exact.retain(|hit| !list(&page["near"]).contains(&json!(hit)));
+            }
+            assert_eq!(exact, [said], "{read}: {longest}");
+            let refused = chat.ask("bia", read, json!({"query": too_long}));
+            assert_eq!(refused, Err(papo_protocol::Refusal::QueryTooLong), "{read}: {too_long}");
+        }
+    }
+}
+
+/// Sends a message with 20 files of this text.
+pub(super) fn say_with_files(chat: &mut MemoryChat, text: &str) -> Index {
+    let files = [(); 20].map(|()| chat.upload_text("ana", "table.txt", text));
+    let said = chat.must("ana", "publish", json!({"channel": "geral", "message": "", "files": files}));
+    chat.note_file_texts();
+    said
+}
+
+#[test]
+fn a_page_can_end_between_the_files_of_a_message_which_the_next_page_then_has_whole() {
+    let mut chat = team();
+    let with_files = [(); 2].map(|()| say_with_files(&mut chat, "the budget"));
+    let mut query = Search { query: "budget".to_owned(), ..Search::default() };
+    for said in with_files.into_iter().rev() {
+        // The time is enough for the entries that are no messages, but not for the files of a message too.
+        query.before = Some(said + 2);
+        let cut = answer(&mut chat, &query, &Impatient::every(10));
+        assert_eq!((indices(&cut["messages"]), &cut["next"]), (vec![], &json!(said + 1)));
+        query.before = Some(said + 1);
+        let page = answer(&mut chat, &query, &Impatient::every(1));
+        assert_eq!(indices(&page["messages"]), [said]);
+        assert_eq!(list(&page["messages"][0]["excerpts"]).len(), 20);
+    }
+}
+
+#[test]
+fn the_highlights_of_a_hit_are_no_longer_than_one_file() {
+    let mut chat = team();
+    let files: Vec<_> = (0..20)
+        .map(|number| chat.upload_text("ana", "key.txt", &format!("key{number}{}", "x".repeat(10_000))))
+        .collect();
+    chat.must("ana", "publish", json!({"channel": "geral", "message": "", "files": files}));
+    chat.note_file_texts();
+    let highlights = search(&mut chat, "bia", "key")["messages"][0]["highlights"].to_string();
+    assert!((60_000..66_000).contains(&highlights.len()), "{}", highlights.len());
+}
+
+#[test]
+fn the_index_holds_each_word_of_a_long_file_once_for_each_position() {
+    let mut chat = team();
+    let said = say_with_files(&mut chat, &"0 1 2 ".repeat(1000));
+    let mut postings = Vec::new();
+    let count = terms::add(&mut postings, 0, &Document::load(&chat.tables, said).unwrap());
+    assert!(count > 20 * 3000, "{count}");
+    assert!(postings.len() < 20 * 3 * 256 + 100, "{}", postings.len());
+}
+
+#[test]
+fn an_import_that_is_not_indexed_is_opened_only_as_far_as_a_page_reaches() {
+    let mut chat = team();
+    let imported: Vec<_> = (0..4 * 4096).rev().map(|age| import(&mut chat, "oi", 10 + age)).collect();
+    let query = Search { query: "oi".to_owned(), before: Some(imported[10_000]), ..Search::default() };
+    let index = Impatient::every(u32::MAX);
+    let page = answer(&mut chat, &query, &index);
+    assert_eq!(indices(&page["messages"]), Vec::from_iter(imported[9980..10_000].iter().rev().copied()));
+    assert_eq!(index.opened.get(), 1);
+}
+
+proptest! {
+    #![proptest_config(papo_fuzz::cases(128))]
+
+    #[test]
+    fn many_phrases_at_once_match_where_their_words_follow_each_other(
+        text in "(a |b |ab ){0,40}",
+        phrases in prop::collection::vec("(a |b |ab ){1,5}", 1..60),
+    ) {
+        let prepared: Vec<_> = phrases.iter().map(|phrase| Phrase::of(phrase)).collect();
+        let mut found = Vec::new();
+        Matcher::new(&prepared).find(&text, &Words::of(&text), |it| {
+            found.push((it.phrase, it.position));
+            true
+        });
+        found.sort_unstable();
+        let words: Vec<_> = text.split_whitespace().collect();
+        let mut expected = Vec::new();
+        for (number, phrase) in phrases.iter().enumerate() {
+            let phrase: Vec<_> = phrase.split_whitespace().collect();
+            expected.extend((0..words.len()).filter(|at| words[*at..].starts_with(&phrase)).map(|at| (number, at)));
+        }
+        prop_assert_eq!(found, expected);
     }
 }

@@ -29,7 +29,7 @@ It matches words, not meaning, so write in the team's language. Case and accents
 - `in:#CHANNEL`; for private conversations `in:@NAME`, `with:NAME`, `is:dm`
 - `on:2026-12-31`, `during:march`, `before:2026`, `after:yesterday`, `since:monday`, `until:last week`
 - `has:link`, `has:file`, `has:image`, `ext:pdf`, `has:reaction`, `is:pinned`, `is:saved`, `is:thread`
-Filters also work without words. If the result has `unknown`, correct those filters: `people` and `directory` list the names.
+A query can have 64 words and 40 filters. Filters also work without words. If the result has `unknown`, correct those filters: `people` and `directory` list the names.
 While `more` is true, ask again with `next` as `before`, even after an empty page.
 A ranking has one page: `lookup` reads its `rest`, and the whole text of a `shortened` hit. If `cut_short` is true, older messages were not considered, so narrow the search with filters.
 A hit in a file has the matching piece in `excerpts`. To read what surrounds a hit, give its `link` to `messages`."#;

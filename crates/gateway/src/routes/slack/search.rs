@@ -1,6 +1,7 @@
 //! `search.messages`.
 
 use papo_client::query::Search;
+use papo_client::{Failure, Refusal};
 use papo_protocol::log::{Index, NameKind};
 use serde_json::{Value, json};
 
@@ -13,8 +14,6 @@ use super::{reading, shapes};
 /// Slack numbers its pages and tells the total, so each call counts the hits anew, with at most this many requests.
 const MAX_REQUESTS: usize = 20;
 const HITS_PER_REQUEST: u64 = 50;
-/// The most ids of a query that are translated.
-const MAX_IDS: usize = 10;
 
 pub(super) async fn messages(call: &Call<'_>) -> Result<Value, Error> {
     let query = call.arguments.require("query").map_err(|error| error.named("no_query"))?;
@@ -54,12 +53,18 @@ pub(super) async fn messages(call: &Call<'_>) -> Result<Value, Error> {
 async fn with_names(call: &Call<'_>, query: &str) -> Result<String, Error> {
     let mut named = String::new();
     let mut rest = query;
-    for _ in 0..MAX_IDS {
-        let Some((before, after)) = rest.split_once('<') else { break };
-        let Some((inner, after)) = after.split_once('>') else { break };
-        let Some(id) = inner.strip_prefix(['@', '#']).and_then(|inner| inner.split('|').next()) else {
-            break;
-        };
+    let mut ids = 0;
+    while let Some(start) =
+        rest.match_indices('<').map(|(at, _)| at).find(|at| rest[at + 1..].starts_with(['@', '#']))
+    {
+        let before = &rest[..start];
+        let Some((inner, after)) = rest[start + 1..].split_once('>') else { break };
+        let id = inner[1..].split('|').next().unwrap_or_default();
+        // Each id may take a request, so this limit cannot be left to the servidor.
+        ids += 1;
+        if ids > Search::MAX_FILTERS {
+            return Err(Failure::new(None, Refusal::QueryTooLong.into()).into());
+        }
         let place = Place::find(call, id).await?;
         let (Conversation::Channel(name) | Conversation::Person(name)) = place.conversation();
         let filter = if inner.starts_with('@') && !before.ends_with(':') { "mentions:" } else { "" };

@@ -15,10 +15,11 @@ const DAY_MINUTES: i32 = 24 * 60;
 /// Finds messages in the conversations that the asker may read, newest first.
 ///
 /// A search returns after 0.7 seconds. While `more` is true, ask again with `next` as `before`, even after an empty page.
-/// A query can have 64 words and 40 filters. The web app lists the filters under "How to search".
+/// A query can have 64 words, 40 filters and 8192 bytes, and a longer one is refused with `query_too_long`.
+/// The web app lists the filters under "How to search".
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Search {
-    /// Words in any form, "exact phrases", `-word`, `OR`, and filters such as `from:`, `in:`, `on:` and `has:`. Every text is valid.
+    /// Words in any form, "exact phrases", `-word`, `OR`, and filters such as `from:`, `in:`, `on:` and `has:`. There are no syntax errors.
     pub query: String,
     /// Only messages that were written before the entry with this index: the `next` of the page before.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -93,6 +94,13 @@ impl QueryHandler for Search {
 }
 
 impl Search {
+    /// The most words of a query. A filter's count only if it is searched as text.
+    pub const MAX_WORDS: usize = 64;
+    /// The most filters of a query.
+    pub const MAX_FILTERS: usize = 40;
+    /// The most bytes of a query.
+    pub const MAX_BYTES: usize = 8192;
+
     /// How many hits a page may have.
     pub fn page_size(&self) -> usize {
         self.limit.map_or(DEFAULT_HITS, |limit| limit.clamp(1, MAX_HITS as u64) as usize)

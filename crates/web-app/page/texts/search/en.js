@@ -36,6 +36,9 @@ export default {
   offline: 'No connection. The search goes on as soon as it is back.',
   listOffline: 'No connection. This list has only what this device already knew.',
   failed: 'The search failed.',
+  refusals: {
+    query_too_long: 'A search can have 64 words, 40 filters and 8 KiB. In Chinese, Japanese, Korean and Thai, each character counts as a word. Shorten it.',
+  },
   inThread: 'In a thread',
   privateWith: (name) => `Conversation with ${name}`,
 

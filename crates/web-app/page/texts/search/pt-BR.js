@@ -36,6 +36,9 @@ export default {
   offline: 'Sem conexão. A busca continua assim que ela voltar.',
   listOffline: 'Sem conexão. Esta lista tem só o que este aparelho já conhecia.',
   failed: 'A busca falhou.',
+  refusals: {
+    query_too_long: 'Uma busca pode ter 64 palavras, 40 filtros e 8 KiB. Em chinês, japonês, coreano e tailandês, cada caractere conta como uma palavra. Encurte-a.',
+  },
   inThread: 'Resposta',
   privateWith: (/** @type {string} */ name) => `Conversa com ${name}`,
 

@@ -171,6 +171,8 @@ fn people_handles_pins_and_hits_have_slacks_forms() {
     let found = chat.slack("search.messages", &json!({ "query": query }))["messages"].take();
     let hit = &found["matches"][0];
     assert_eq!(found["total"], 1);
+    let too_long = json!({ "query": format!("{query} ").repeat(41) });
+    chat.assert_refused("search.messages", &too_long, "query_too_long");
     assert_eq!(hit["text"], format!("<!subteam^{id}|@vigias> almoço :taco:"));
     let item = json!({ "channel": hit["channel"]["id"], "timestamp": hit["ts"] });
     chat.assert_refused("pins.remove", &item, "no_pin");

@@ -1,9 +1,10 @@
 //! What the terms of a query mean for the person who asks.
 
+use papo_protocol::Refusal;
 use papo_protocol::clock::WallTime;
 use papo_protocol::log::Index;
 use papo_protocol::operation::EVERYBODY;
-use papo_protocol::query::SearchPage;
+use papo_protocol::query::{Search, SearchPage};
 use papo_protocol::search::reads::search::filters::Fault;
 
 use super::names::{Directory, Named};
@@ -33,11 +34,12 @@ pub(super) fn resolve(
     reader: Index,
     calendar: Calendar,
     terms: &[Term<'_>],
-) -> (Option<Question>, SearchPage) {
+) -> Result<(Option<Question>, SearchPage), Refusal> {
     let (directory, resolver) = (Directory { chat, reader }, Resolver { chat, reader, calendar });
     let (names, mut nothing) = (directory.look_up(terms), SearchPage::default());
     let mut clauses = Vec::<Clause>::new();
     let (mut texts, mut at) = (Vec::new(), 0);
+    let mut words: usize = terms.iter().filter(|term| term.filter.is_none()).map(Term::word_count).sum();
     while let Some(term) = terms.get(at) {
         let meaning = match term.filter {
             Some(filter) => resolver.filter(filter, &names[at], &term.continuation(&terms[at + 1..])),
@@ -51,6 +53,7 @@ pub(super) fn resolve(
             }
             Err(fault) => {
                 nothing.note(term.typed, &fault);
+                words += term.word_count();
                 texts.push(term.as_text().filter(|_| !term.is_alternative));
                 continue;
             }
@@ -62,7 +65,10 @@ pub(super) fn resolve(
         // `Date: 2024-01-05` may be a line that was copied from a message.
         let is_header = term.typed.starts_with(char::is_uppercase) && term.typed.contains(": ");
         let condition = match term.as_text().filter(|_| is_header) {
-            Some(text) => Condition::any(vec![condition, text], |it| it),
+            Some(text) => {
+                words += term.word_count();
+                Condition::any(vec![condition, text], |it| it)
+            }
             None => condition,
         };
         match clauses.last_mut().filter(|_| term.is_alternative) {
@@ -85,11 +91,15 @@ pub(super) fn resolve(
         clauses.extend(merged);
     }
     for text in texts {
-        let Some(text) = text else { return (None, nothing) };
+        let Some(text) = text else { return Ok((None, nothing)) };
         clauses.push(Clause { key: None, alternatives: vec![text], words: vec![None] });
     }
+    // Filters that are searched as text have added their words.
+    if words > Search::MAX_WORDS {
+        return Err(Refusal::QueryTooLong);
+    }
     let scope = || Scope::new(reader, directory.readable().collect(), None);
-    ((!clauses.is_empty()).then(|| question(clauses, scope())), nothing)
+    Ok(((!clauses.is_empty()).then(|| question(clauses, scope())), nothing))
 }
 
 fn question(clauses: Vec<Clause>, scope: Scope) -> Question {
@@ -249,8 +259,8 @@ impl Resolver<'_> {
     }
 }
 
-/// A file with one of these extensions, of which the first 16 count. `.PDF` and `tar.gz` are understood.
+/// A file with one of these extensions. `.PDF` and `tar.gz` are understood.
 fn extensions(list: &str) -> Condition {
-    let ends = list.split([' ', ',']).filter_map(|it| it.rsplit('.').next()).take(16);
+    let ends = list.split([' ', ',']).filter_map(|it| it.rsplit('.').next());
     Condition::any(ends, |end| Condition::Has(Facet::Extension(end.to_lowercase())))
 }

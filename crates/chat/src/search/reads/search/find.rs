@@ -7,6 +7,8 @@ use papo_protocol::log::{Entry, Index};
 use papo_protocol::search::Excerpt;
 
 use crate::history::reads::messages::find::Stored;
+use crate::search::checker::Checker;
+use crate::search::deadline::{Deadline, Late, TimedSegment, Unread};
 use crate::search::index::candidates::Finder;
 use crate::search::newest_first::{Moment, NewestFirst};
 use crate::search::stretch::Stretch;
@@ -24,11 +26,12 @@ pub(in crate::search) struct Found {
 pub(in crate::search) struct Hit {
     pub(super) stored: Stored,
     pub(super) timeline: Timeline,
-    pub(super) highlights: Vec<String>,
-    pub(super) excerpts: Vec<Excerpt>,
+    pub(in crate::search) highlights: Vec<String>,
+    pub(in crate::search) excerpts: Vec<Excerpt>,
 }
 
 impl Hit {
+    /// It has no excerpts yet.
     pub(in crate::search) fn load(
         tables: &dyn Tables,
         message: &Document,
@@ -37,12 +40,7 @@ impl Hit {
         let stored = Stored::load(tables, message.timeline, message.entry.index)?;
         // The texts differ if the message was edited between the two reads.
         let is_same = stored.entry.payload.operation()?.text() == message.entry.payload.operation()?.text();
-        is_same.then(|| Self {
-            stored,
-            timeline: message.timeline,
-            excerpts: message.excerpts(&highlights),
-            highlights,
-        })
+        is_same.then(|| Self { stored, timeline: message.timeline, excerpts: Vec::new(), highlights })
     }
 }
 
@@ -55,51 +53,70 @@ pub(in crate::search) fn page(
 ) -> Found {
     let mut found = Found { hits: Vec::new(), next: None, indexing: index.progress() };
     let stretches = Stretch::all(tables, index);
-    let candidates = |number: usize| {
-        let entries = &stretches[number].entries;
-        proposed(tables, index, criteria, entries).unwrap_or_else(|| entries.clone().collect())
+    let candidates = |number: usize, deadline: Deadline<'_>| {
+        proposed(tables, index, criteria, &stretches[number].entries, deadline)
     };
+    let checker = Checker::new(criteria);
+    let mut entries = NewestFirst::new(tables, &stretches, before, candidates);
     // An entry that is no message may come later than its moment, because a segment knows only the times of messages.
     let mut reached = Moment::END;
-    for (moment, entry) in NewestFirst::new(tables, &stretches, before, candidates) {
-        if let Some(hit) = check(tables, criteria, entry) {
-            if found.hits.len() == limit {
-                found.next = found.hits.last().map(|hit| hit.stored.entry.index);
-                break;
+    // The deadline holds after some progress, so that following `next` always ends.
+    let mut deadline = Deadline::NEVER;
+    let mut fill = || -> Result<(), Late> {
+        while let Some((moment, entry)) = entries.next(deadline)? {
+            if let Some((mut hit, message)) = check(tables, &checker, entry, deadline)? {
+                if found.hits.len() == limit {
+                    found.next = found.hits.last().map(|hit| hit.stored.entry.index);
+                    break;
+                }
+                hit.excerpts = message.excerpts(&hit.highlights, deadline)?;
+                found.hits.push(hit);
             }
-            found.hits.push(hit);
+            reached = reached.min(moment);
+            deadline = Deadline::at(index, 1.0);
+            deadline.check()?;
         }
-        reached = reached.min(moment);
-        // The deadline is checked after some progress, so that following `next` always ends.
-        if index.time_used() >= 1.0 {
-            found.next = Some(reached.index);
-            break;
-        }
+        Ok(())
+    };
+    if fill().is_err() {
+        found.next = Some(reached.index);
     }
     found
 }
 
-/// The candidates among these entries, ascending. `None` if they are not indexed.
+/// The candidates among these entries, ascending: all of them, if they are not indexed.
 fn proposed(
     tables: &dyn Tables,
     index: &dyn SearchIndex,
     criteria: &Criteria,
     entries: &RangeInclusive<Index>,
-) -> Option<Vec<Index>> {
-    let segment = index.open(entries)?;
-    let mut messages = Finder::new(&*segment, tables, criteria).candidates().ok()?;
+    deadline: Deadline<'_>,
+) -> Result<Vec<Index>, Late> {
+    let Some(segment) = index.open(entries) else { return Ok(entries.clone().collect()) };
+    let finder = Finder::new(TimedSegment { segment: &*segment, deadline }, tables, criteria);
+    let mut messages = match finder.candidates() {
+        Ok(messages) => messages,
+        Err(Unread::Damaged) => return Ok(entries.clone().collect()),
+        Err(Unread::Late) => return Err(Late),
+    };
     messages.retain(|message| entries.contains(message));
     messages.extend(edited_since(tables, entries, segment.coverage().as_of));
     // A search can pause only at an entry that it has read, so every stretch offers one.
     messages.push(*entries.start());
     messages.sort_unstable();
     messages.dedup();
-    Some(messages)
+    Ok(messages)
 }
 
-fn check(tables: &dyn Tables, criteria: &Criteria, entry: Entry) -> Option<Hit> {
-    let message = Document::of(tables, entry)?;
+fn check(
+    tables: &dyn Tables,
+    checker: &Checker<'_>,
+    entry: Entry,
+    deadline: Deadline<'_>,
+) -> Result<Option<(Hit, Document)>, Late> {
+    let Some(message) = Document::of(tables, entry) else { return Ok(None) };
     let highlights =
-        criteria.highlights(tables, &message).filter(|_| was_accepted(tables, &message.entry))?;
-    Hit::load(tables, &message, highlights)
+        checker.highlights(tables, &message, deadline)?.filter(|_| was_accepted(tables, &message.entry));
+    let hit = highlights.and_then(|highlights| Hit::load(tables, &message, highlights.pieces));
+    Ok(hit.map(|hit| (hit, message)))
 }
