@@ -13,7 +13,7 @@ use papo_protocol::log::Index;
 
 use super::summary::crowded_since;
 use super::watching::watched_spans;
-use super::{List, Order, Row, RowKind, Rows};
+use super::{List, Order, Row, RowKind, Rows, runs};
 
 /// Whether a user follows one thread, because they have taken part or have chosen. It overrides watching the channel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -116,30 +116,9 @@ impl Follower<'_> {
         order: Order,
         each: &mut dyn FnMut(Index) -> bool,
     ) -> bool {
-        /// Looking for a run costs about as much as skipping this many rows.
-        const PATIENCE: usize = 16;
-        let (mut rest, mut goes_on) = (Some(range), true);
-        while let Some(range) = rest.take() {
-            let mut skipped = 0;
-            self.rows.scan(List::Thread(self.root), range.clone(), order, &mut |row| {
-                if self.may_call(row.value) {
-                    (skipped, goes_on) = (0, each(row.index));
-                    return goes_on;
-                }
-                skipped += 1;
-                if skipped == PATIENCE {
-                    let run = self.rows.first(List::Runs(self.root), 0..=row.index, Order::Descending);
-                    let run = run.filter(|run| run.value >= row.index);
-                    let run = run.unwrap_or_else(|| Row::new(row.index, row.index));
-                    rest = Some(match order {
-                        Order::Ascending => run.value + 1..=*range.end(),
-                        Order::Descending => *range.start()..=run.index - 1,
-                    });
-                }
-                rest.is_none()
-            });
-        }
-        goes_on
+        let lists = (List::Thread(self.root), List::Runs(self.root));
+        let may_call = |row: &Row| self.may_call(row.value);
+        runs::scan_wanted(self.rows, lists, range, order, may_call, &mut |row| each(row.index))
     }
 }
 

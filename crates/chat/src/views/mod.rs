@@ -14,6 +14,7 @@ mod repeats;
 mod replies;
 pub(crate) mod rewrites;
 pub(crate) mod rosters;
+mod runs;
 pub(crate) mod summary;
 mod threads;
 pub(crate) mod update;
@@ -35,6 +36,7 @@ pub(super) use self::reading::{Progress, is_ticked};
 pub(super) use self::repeats::changed_by;
 pub(super) use self::replies::UnreadReply;
 pub use self::rewrites::last_rewrite;
+pub(super) use self::runs::scan_unhidden;
 pub use self::update::{Change, index};
 
 /// Every index that a row can have.
@@ -146,6 +148,8 @@ pub enum List {
     Repliers(Index),
     /// The first and the last of replies in a row that are of one author, or cannot be unread. Counting skips such a run.
     Runs(Index),
+    /// The same for the hidden rows of a timeline.
+    HiddenRuns(Timeline),
     /// Like [`List::Rewinds`], for the replies of a thread.
     ThreadRewinds(Index),
     /// The rosters, each with the last entry at which somebody had left it, or 0.
@@ -277,6 +281,7 @@ impl List {
             Self::RostersOfUser(user) => (119, user, 0),
             Self::Roster(roster) => (120, roster, 0),
             Self::RosterSpans(user, roster) => (121, user, roster),
+            Self::HiddenRuns(timeline) => of_timeline(122, timeline),
         }
     }
 }

@@ -4,7 +4,7 @@ use papo_protocol::log::{Entry, Index, NameRef, Text};
 use papo_protocol::operation::{Color, Field, Marker, Operation};
 use papo_protocol::{ConversationId, Timeline};
 
-use super::{List, Order, RowKind, Tables};
+use super::{List, Order, RowKind, Tables, scan_unhidden};
 
 /// Brings an entry up to date: an edited message gets its present text and colour, an expired one is marked, and replaced read
 /// markers are dropped.
@@ -81,7 +81,7 @@ fn is_current(tables: &dyn Tables, marker: &mut Marker) -> bool {
 fn last_message(tables: &dyn Tables, user: Index, of: ConversationId, marker: &Marker) -> Option<Index> {
     let list = marker.thread.map_or(List::Timeline(Timeline::between(user, of)), List::Thread);
     let mut last = None;
-    tables.scan(list, 0..=marker.upto, Order::Descending, &mut |row| {
+    scan_unhidden(tables, list, 0..=marker.upto, Order::Descending, &mut |row| {
         last = RowKind::of(row.value).is_shown().then_some(row.index);
         last.is_none()
     });

@@ -3,7 +3,7 @@
 use papo_protocol::clock::WallTime;
 use papo_protocol::log::Index;
 
-use super::{ALL, List, Order, Row, RowKind, Rows, RowsMut};
+use super::{ALL, List, Order, Row, RowKind, Rows, RowsMut, runs};
 
 /// The rows of [`List::Summary`].
 const COUNT_ROW: Index = 0;
@@ -72,11 +72,7 @@ fn extend_run(rows: &mut dyn RowsMut, root: Index, reply: Index, kind: RowKind) 
     let Some(previous) = rows.first(List::Thread(root), ALL, Order::Descending) else { return };
     let is_untracked = |kind| matches!(kind, RowKind::Message { is_tracked: false, .. });
     if previous.value == kind.value() || is_untracked(kind) && is_untracked(RowKind::of(previous.value)) {
-        let run = rows.first(List::Runs(root), 0..=previous.index, Order::Descending);
-        let start = run.filter(|run| run.value >= previous.index).map_or(previous.index, |run| run.index);
-        // Runs of which all replies are deleted would hide this one.
-        rows.remove(List::Runs(root), start + 1..=reply);
-        rows.put(List::Runs(root), Row::new(start, reply));
+        runs::join(rows, List::Runs(root), previous.index, reply);
     }
 }
 

@@ -10,7 +10,7 @@ use super::imports::note_imports;
 use super::reactions::{note_reactions, react, remove_reactions};
 use super::repeats::{note_equal_text, note_repeat};
 use super::rewrites::note_rewrites;
-use super::{ALL, List, Order, Row, RowKind, RowsMut, reading, replies, summary, watching};
+use super::{ALL, List, Order, Row, RowKind, RowsMut, reading, replies, runs, summary, watching};
 use crate::HandleMention;
 use crate::consequences::Act;
 use crate::views::Mark;
@@ -181,6 +181,9 @@ pub fn index(rows: &mut dyn RowsMut, update: &ViewUpdate) {
     for timeline in &update.timelines {
         let kind = if matches!(timeline, Timeline::Inbox(_)) { RowKind::Hidden } else { kind };
         rows.put(List::Timeline(*timeline), Row::new(at, kind.value()));
+        if kind == RowKind::Hidden && !matches!(timeline, Timeline::Inbox(_)) {
+            runs::note_hidden(rows, *timeline, at);
+        }
     }
     for change in &update.changes {
         match (change, update.timelines.first()) {
@@ -398,6 +401,7 @@ impl Conversation<'_> {
         self.remove_thread(entry);
         self.unlist_for_author(entry, None);
         self.rows.delete(List::Timeline(self.timeline), entry);
+        runs::note_hidden(self.rows, self.timeline, entry);
         self.remove_calls(entry, None);
         self.unlist_reply(entry);
         remove_reactions(self.rows, entry);
@@ -449,6 +453,7 @@ impl Conversation<'_> {
             return;
         }
         if self.rows.first(List::Thread(root), ALL, Order::Ascending).is_some() {
+            runs::note_shown(self.rows, self.timeline, root);
             return self.rows.put(timeline, Row::new(root, RowKind::DeletedRoot.value()));
         }
         self.remove_thread(root);
@@ -457,6 +462,7 @@ impl Conversation<'_> {
         } else {
             self.rows.put(timeline, Row::new(root, RowKind::Hidden.value()));
         }
+        runs::note_hidden(self.rows, self.timeline, root);
     }
 }
 

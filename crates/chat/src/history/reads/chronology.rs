@@ -7,7 +7,7 @@ use std::ops::Range;
 use papo_protocol::clock::{Lamport, WallTime};
 use papo_protocol::log::Index;
 
-use crate::views::{List, Order, RowKind, Tables};
+use crate::views::{List, Order, RowKind, Tables, scan_unhidden};
 
 /// A message, with the time and the clock of its first writing.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -99,7 +99,7 @@ impl Chronology<'_> {
     pub(super) fn first(&self, range: Range<Index>, order: Order) -> Option<Written> {
         let last = range.clone().next_back()?;
         let mut shown = None;
-        self.tables.scan(self.list, range.start..=last, order, &mut |row| {
+        scan_unhidden(self.tables, self.list, range.start..=last, order, &mut |row| {
             shown = RowKind::of(row.value).is_shown().then_some(row.index);
             shown.is_none()
         });

@@ -150,6 +150,7 @@ fn mentions_stay_marked_behind_more_than_is_counted() {
         json!({"channel": "geral", "message": "@bia", "mentions": ["bia"], "reply_to": root}),
     );
     let replies: Vec<_> = (0..10_001).map(|_| reply(&mut chat, "ana", busy)).collect();
+    (0..1000).for_each(|_| _ = say(&mut chat, "ana", "geral", "depois"));
     let counts = own(&mut chat, "unread", json!({}))["conversations"][0].take();
     assert!(counts["mentions"] == 1 && counts["upto"].as_u64() < Some(named), "{counts}");
     let threads = json!([

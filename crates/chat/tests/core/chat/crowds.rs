@@ -224,11 +224,9 @@ fn reads_cost_the_same_however_long_a_thread_is() {
             ("bia", "repliers", json!({"targets": [root]})),
             ("bia", "messages_by_time", json!({"channel": "geral", "thread": root, "limit": 5})),
             ("ana", "own_messages", json!({})),
+            ("bia", "messages", json!({"channel": "geral"})),
+            ("bia", "messages", json!({"channel": "geral", "after": 0})),
         ];
-        // Counting a conversation skips its replies, up to a limit of its own.
-        chat.ask("ana", "read", json!({"channel": "geral", "upto": root})).expect("she is a member");
-        let last = say(&mut chat, "bia", "geral", "fim");
-        chat.ask("ana", "read", json!({"channel": "geral", "upto": last})).expect("she is a member");
         (lookups, reads.map(|(user, service, keys)| cost_of_read(&mut chat, user, service, keys)))
     });
     assert_eq!(costs[0], costs[1]);
@@ -278,4 +276,22 @@ fn a_former_watcher_keeps_the_threads_and_replies_of_that_time() {
     assert_eq!(listed(&mut chat, "threads"), roots);
     assert_eq!(listed(&mut chat, "activity"), [last, replies[1], replies[0]]);
     assert_eq!(unread_threads(&mut chat, "bia")[0]["unread"], 2);
+}
+
+#[test]
+fn a_page_costs_the_same_however_many_messages_were_deleted_from_it() {
+    let costs = [40, 160].map(|count| {
+        let mut chat = team();
+        let mut messages: Vec<_> = (0..count).map(|_| say(&mut chat, "ana", "geral", "oi")).collect();
+        let kept = [count - 1, count / 2, 0].map(|position| messages.remove(position));
+        fastrand::Rng::with_seed(1).shuffle(&mut messages);
+        for message in messages {
+            chat.must("ana", "delete", json!({"target": message}));
+        }
+        [json!({"channel": "geral"}), json!({"channel": "geral", "after": 0})].map(|keys| {
+            assert_eq!(indices(&page(&mut chat, keys.clone())["messages"]), [kept[2], kept[1], kept[0]]);
+            cost_of_read(&mut chat, "bia", "messages", keys)
+        })
+    });
+    assert_eq!(costs[0], costs[1]);
 }

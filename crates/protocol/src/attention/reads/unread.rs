@@ -12,7 +12,7 @@ pub use self::tracker::{Advance, PackedTracker, UnreadTracker};
 
 /// Counts what the asker has not read, in their channels and private conversations.
 ///
-/// It counts up to 1000 messages among the newest 10,000 events of each conversation, and also older mentions. Muted
+/// It counts up to 1000 messages among the newest 10,000 that are shown in each conversation, and also older mentions. Muted
 /// conversations are included. Imported messages, and those from before the asker joined, count as read. A reply with
 /// `also_to_channel` is unread in its thread for those who follow that, and in the conversation for everybody else.
 ///

@@ -11,9 +11,9 @@ use papo_protocol::{ConversationId, Timeline};
 
 use crate::views::following::crowded_threads;
 use crate::views::rosters::Enrolment;
-use crate::views::{ALL, Follower, List, Order, Place, Progress, Row, RowKind, Tables};
+use crate::views::{ALL, Follower, List, Order, Place, Progress, Row, RowKind, Tables, scan_unhidden};
 
-/// How many of the newest records of a conversation are looked at. Replies, reactions and the asker's own messages are not
+/// How many of the newest records of a conversation are looked at. Events and the asker's own messages are not
 /// counted, so [`Unread::MAX_COUNT`] alone does not bound the work. Mentions are found beyond it too.
 const MAX_ROWS: usize = 10_000;
 pub(super) const MAX_COUNT: usize = Unread::MAX_COUNT as usize;
@@ -172,7 +172,7 @@ impl<'a> Reader<'a> {
         counts.upto = marker;
         while let Some(last) = end.take() {
             let mut untracked = None;
-            self.tables.scan(List::Timeline(timeline), 0..=last, Order::Descending, &mut |row| {
+            scan_unhidden(self.tables, List::Timeline(timeline), 0..=last, Order::Descending, &mut |row| {
                 rows += 1;
                 if unread.len() == MAX_COUNT || rows > MAX_ROWS {
                     (unscanned, counts.upto) = (row.index, marker);

@@ -8,7 +8,9 @@ use papo_protocol::query::Messages;
 use papo_protocol::{ConversationId, MessageLink, Timeline};
 
 use crate::views::summary::{last_repliers, reply_count};
-use crate::views::{ALL, Call, List, Order, Row, RowKind, Tables, follows, present, was_accepted};
+use crate::views::{
+    ALL, Call, List, Order, Row, RowKind, Tables, follows, present, scan_unhidden, was_accepted,
+};
 
 /// The most events on each side of a page's starting point. One more is read, which shows that they do not all fit.
 pub(super) const MAX_EVENTS: usize = 500;
@@ -242,7 +244,7 @@ impl Finder<'_> {
 
     fn scan(&self, list: List, range: RangeInclusive<Index>, order: Order, count: usize) -> Indices {
         let (mut found, mut messages) = (Indices::default(), 0);
-        self.tables.scan(list, range.clone(), order, &mut |row| {
+        scan_unhidden(self.tables, list, range.clone(), order, &mut |row| {
             match RowKind::of(row.value) {
                 kind if kind.is_shown() && messages == count => found.more = true,
                 kind if kind.is_shown() => {
