@@ -250,6 +250,10 @@ services:
       PAPO_MESSAGE_RESERVE: ${PAPO_MESSAGE_RESERVE:-}
       PAPO_UPLOAD_EXPIRY: ${PAPO_UPLOAD_EXPIRY:-}
       PAPO_FILES_BUCKET: ${PAPO_FILES_BUCKET:-}
+      # The quotas of each account. Empty follows the disk and the memory, and 0 is no limit.
+      PAPO_ACCOUNT_DISK_QUOTA: ${PAPO_ACCOUNT_DISK_QUOTA:-}
+      PAPO_ACCOUNT_MEMORY_QUOTA: ${PAPO_ACCOUNT_MEMORY_QUOTA:-}
+      PAPO_ACCOUNT_WRITE_QUOTA: ${PAPO_ACCOUNT_WRITE_QUOTA:-}
       PAPO_SEARCH_ERASE_WITHIN: ${PAPO_SEARCH_ERASE_WITHIN:-}
       # Set it to `true` under gVisor or Kata Containers, whose volumes look like shared folders.
       PAPO_ALLOW_SHARED_FOLDER: ${PAPO_ALLOW_SHARED_FOLDER:-}

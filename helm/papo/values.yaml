@@ -763,6 +763,15 @@ mail:
     # Its ports; for a server in the cluster, those of its pods. Empty means the port of `smtpUrl`
     ports: []
 
+# What one account may add. A member shares these with their bots and hooks. Sizes are written like `100MiB`, and 0 means no limit.
+quotas:
+  # Room on each disk for its long messages and its files. Empty means a third of the volume
+  disk: ""
+  # Memory for its channels, bots, hooks and files. A channel takes `1KiB`. Empty means a 16th of the servidores' memory limit
+  memory: ""
+  # Room that its recent writes take of each disk for good. A 20th returns each day. Empty means an eighth of the volume
+  writes: ""
+
 # Uploaded files (docs/optional-services.md#files). Sizes are written like `100MiB`, `2Gi` or `5GB`.
 files:
   # Maximum size of a file. Empty means `100MiB`; 0 turns files off

@@ -13,7 +13,7 @@ use crate::views::Change;
 use crate::{
     ChatState, ContentHash, RecordedOutcome, Rules, ViewUpdate, accounts, administration, apps, calls,
     channels, credentials, files, invitations, logins, mail, messages, preferences, previews, records,
-    recovery, retention, schedule, timekeeping,
+    recovery, retention, schedule, timekeeping, usage,
 };
 
 /// The result of applying one entry.
@@ -62,8 +62,10 @@ impl ChatState {
             self.accounts.introduce_user(entry.index, name);
         }
         self.retention.note(entry);
+        let memory = usage::memory_of_messages(self);
         let result = self.apply_unless_duplicate(entry);
         channels::refresh_indexes(self);
+        usage::note_in_usage(self, entry, result.view_update.as_ref(), memory);
         self.applied.index = entry.index;
         self.applied.lamport = entry.lamport;
         self.applied.digest = papo_protocol::digest::extend(

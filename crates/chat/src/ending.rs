@@ -56,6 +56,7 @@ impl ChatState {
             calls: _,
             apps: _,
             retention: _,
+            usage: _,
             credentials: _,
             outbox: _,
             invitations: _,
@@ -82,6 +83,7 @@ impl ChatState {
         mail::end_in_mail(self, ending);
         recovery::end_in_recovery(self, ending);
         self.retention.end_in_retention(ending);
+        self.usage.end_in_usage(ending);
         crate::invitations::end_in_invitations(self, ending);
         crate::credentials::end_in_credentials(self, ending);
         // Accounts go last, because the other subjects still ask who has the name.

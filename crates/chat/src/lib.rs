@@ -38,6 +38,7 @@
 //! | `apps` | bots that listen: their events, commands and presses |
 //! | `search` | finding messages |
 //! | `retention` | erasing old messages |
+//! | `usage` | what each account takes, and its quotas |
 //! | `logins` | registering and logging in |
 //! | `descriptions` | people and channels as a reader sees them |
 //! | `recovery` | what the thief of an account may have set up |
@@ -121,6 +122,7 @@ mod supplements;
 #[cfg(test)]
 mod tests;
 pub mod timekeeping;
+pub mod usage;
 pub mod views;
 
 pub use accounts::credentials::Password;

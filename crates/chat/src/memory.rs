@@ -10,6 +10,10 @@ impl ChatState {
 
     /// About how many bytes of memory the state takes for what grows with the history: names, files, edits and deletions.
     pub fn history_memory(&self) -> u64 {
-        self.name_memory() + self.files.file_memory() + self.messages.memory() + self.previews.memory()
+        self.name_memory()
+            + self.files.file_memory()
+            + self.messages.memory()
+            + self.previews.memory()
+            + self.usage.memory()
     }
 }

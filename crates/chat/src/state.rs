@@ -26,6 +26,7 @@ use crate::requests::dedup_table::DedupTable;
 use crate::retention::Retention;
 use crate::schedule::Schedule;
 use crate::timekeeping::Timekeeping;
+use crate::usage::Usage;
 use crate::views::Change;
 
 /// The state of the chat after some number of entries.
@@ -63,6 +64,8 @@ pub struct ChatState {
     pub apps: Apps,
     /// See [`crate::retention`].
     pub retention: Retention,
+    /// See [`crate::usage`].
+    pub usage: Usage,
     /// See [`crate::credentials`].
     pub credentials: Credentials,
     /// See [`crate::outbox`].
@@ -136,6 +139,7 @@ impl ChatState {
             calls: Calls::default(),
             apps: Apps::default(),
             retention: Retention::default(),
+            usage: Usage::default(),
             credentials: Credentials::default(),
             outbox: Outbox::default(),
             invitations: Invitations::default(),

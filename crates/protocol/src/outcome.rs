@@ -416,6 +416,21 @@ refusals! {
     /// A search is past one of its limits. Only a service says so, never the log.
     QueryTooLong = 212, "query_too_long", "Uma busca pode ter 64 palavras, 40 filtros e 8192 bytes. Em chinês, japonês, coreano e tailandês, cada caractere conta como uma palavra. Encurte-a.",
         "A search can have 64 words, 40 filters and 8192 bytes. In Chinese, Japanese, Korean and Thai, each character counts as a word. Shorten it.";
+    /// The author's long texts and files take their share of the disks. Only a servidor says this and the next four, never the log.
+    DiskQuota = 180, "disk_quota", "Suas mensagens longas e seus arquivos passariam da parte dos discos que cabe a uma conta. Apague alguns antes.",
+        "Your long messages and files would exceed one account's share of the disks. Delete some first.";
+    /// What the author has made takes their share of the memory.
+    MemoryQuota = 181, "memory_quota", "Você já criou tantos canais, grupos, bots, webhooks e arquivos quantos uma conta pode ter. Apague alguns antes.",
+        "You have made as many channels, groups, bots, hooks and files as one account may have. Delete some first.";
+    /// The author has used up their allowance of writes.
+    WriteQuota = 182, "write_quota", "Esta conta escreveu demais nos últimos tempos. Parte da cota volta a cada hora, e apagar ainda funciona.",
+        "This account has written too much lately. Part of its quota returns each hour, and deleting still works.";
+    /// The author has half of something of which the chat has a fixed number.
+    ShareQuota = 183, "share_quota", "Você já tem metade dos nomes para menções, comandos ou emojis que o chat pode ter. Remova algum antes.",
+        "You have half of the handles, commands or emoji that the chat can have. Remove one first.";
+    /// The names of accounts and channels take their part of the memory.
+    NamesFull = 184, "names_full", "O chat tem tantos nomes de contas e canais quantos cabem na memória dos servidores. Um administrador pode apagar alguns, e quem opera o chat pode dar mais memória.",
+        "The chat has as many names of accounts and channels as the memory of its servers holds. An administrator can delete some, and its operator can add memory.";
 }
 
 /// An outcome as a number. It is part of the state's digest.

@@ -26,7 +26,11 @@ impl RateLimit {
     /// # Panics
     /// If `number` is 0.
     pub const fn per_second(number: u32, burst: u32) -> Self {
-        let interval = Duration::from_nanos(1_000_000_000 / number as u64);
+        Self::every(Duration::from_nanos(1_000_000_000 / number as u64), burst)
+    }
+
+    /// Creates a limit of one request in each `interval`, with bursts of `burst`.
+    pub const fn every(interval: Duration, burst: u32) -> Self {
         let burst = if burst == 0 { 1 } else { burst };
         Self { interval, tolerance: Duration::from_nanos(interval.as_nanos() as u64 * burst as u64) }
     }

@@ -69,6 +69,8 @@ pub struct Metrics {
     file_room: Gauge,
     request_ids: Gauge,
     request_id_threshold: Gauge,
+    name_bytes: Gauge,
+    name_limit: Gauge,
     pub(crate) damaged_chunks: Counter,
     pub(crate) mended_chunks: Counter,
     lost_files: Gauge,
@@ -170,6 +172,11 @@ impl Metrics {
             request_ids: metrics.gauge("request_ids", "Ids of the last day's writes that it keeps in memory"),
             request_id_threshold: metrics
                 .gauge("request_id_threshold", "Number of request ids from which writes are slowed down"),
+            name_bytes: metrics.gauge("name_bytes", "Memory that the names of accounts and channels take"),
+            name_limit: metrics.gauge(
+                "name_limit_bytes",
+                "Memory that names may take; its last quarter is kept for newcomers",
+            ),
             file_room: metrics
                 .gauge("file_room_bytes", "Bytes that files may still take on the fullest disk"),
             damaged_chunks: metrics
@@ -311,6 +318,11 @@ impl Metrics {
     pub(crate) fn show_request_ids(&self, ids: u64, threshold: u64) {
         self.request_ids.set(int(ids));
         self.request_id_threshold.set(int(threshold));
+    }
+
+    pub(crate) fn show_names(&self, bytes: u64, limit: u64) {
+        self.name_bytes.set(int(bytes));
+        self.name_limit.set(int(limit));
     }
 
     /// Updates the metrics from a status.

@@ -18,6 +18,7 @@ mod health;
 mod offers;
 mod passwords;
 mod preliminary_writes;
+mod quotas;
 mod reads;
 mod series;
 mod subscriptions;
@@ -50,6 +51,7 @@ use crate::submitter::Submitter;
 use crate::workers::Workers;
 pub use gateways::Gateways;
 pub use passwords::{Cost, Hashed, Hashing};
+pub(crate) use quotas::QuotaSettings;
 pub use reads::{Job, JobDone};
 
 /// The rate limit of an account: 1000 requests a second, with bursts of 2000, as a broker allows one connection.
@@ -143,6 +145,7 @@ pub struct ClientRequests<B> {
     /// can use up the limit of another account.
     accounts: Buckets<String>,
     budget: budget::Budget,
+    quota_guard: quotas::QuotaGuard,
     subscriptions: subscriptions::Subscriptions,
 
     /// The servidor's own work.
@@ -174,6 +177,7 @@ impl<B> ClientRequests<B> {
             guesses: passwords::Guesses::default(),
             accounts: Buckets::new(ACCOUNT_RATE),
             budget: budget::Budget::new(u64::MAX),
+            quota_guard: quotas::QuotaGuard::new(QuotaSettings::default()),
             subscriptions: subscriptions::Subscriptions::default(),
             workers: Workers::new(&metrics),
             submitter: Submitter::new(salts),
@@ -259,6 +263,11 @@ impl<B> ClientRequests<B> {
         let is_slowed = is_granted && !self.budget.admits(now.instant, replica.chat(), &request, &fallback);
         let is_alone = health::is_asked_by(&request) && !self.knows_rights(now, replica);
         self.pending.insert(token, Pending::new(origin, request, fallback, deadline));
+        if matches!(client_request, replica::ClientRequest::Write(_))
+            && let Some(refused) = self.refuse_beyond_quota(now, replica, token)
+        {
+            return Some(refused);
+        }
         if is_slowed {
             return self.slow_down(now, replica, token);
         }

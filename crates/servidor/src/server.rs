@@ -182,6 +182,7 @@ impl<N: Net> Server<N> {
             About { own, gateways, disk: disk.clone(), started, refusals, was_set_aside, ..About::default() };
         let mut requests = ClientRequests::new(about, settings.registration, salts(), metrics.clone())
             .with_memory_limit(papo_service::memory_limit())
+            .with_quotas(settings.quotas)
             .with_push(settings.push.guard())
             .with_files(settings.files.clone(), bucket.is_some());
         let mails = Mails::start(boot, &mut requests, net.waker())?;
@@ -445,6 +446,7 @@ impl<N: Net> Server<N> {
         self.mails.show_waiting(mail::waiting_mails(chat));
         self.metrics.rehearsal.set(i64::from(chat.cluster.is_rehearsal()));
         self.metrics.show_request_ids(chat.request_ids(), self.requests.request_id_threshold(chat));
+        self.metrics.show_names(chat.name_memory(), self.requests.quotas(chat).names);
         // The erasures beyond a hole have yet to be repeated.
         if !self.replica.has_hole() {
             let indexed = self.indexing.keep_search_index(self.replica.chat().cluster.cluster_version());

@@ -108,6 +108,8 @@ pub(crate) struct Servidor {
     pub(crate) livekit: papo_livekit::LiveKitSettings,
     #[command(flatten)]
     pub(crate) files: crate::storage::FileSettings,
+    #[command(flatten)]
+    pub(crate) quotas: crate::requests::QuotaSettings,
 
     #[command(flatten)]
     pub(crate) bucket: papo_bucket::BucketSettings,

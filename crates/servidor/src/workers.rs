@@ -7,6 +7,7 @@
 mod archivers;
 mod bulk_deletion;
 pub(crate) mod calls;
+mod clearing;
 mod elections;
 mod file_texts;
 mod file_upkeep;
@@ -30,6 +31,7 @@ use papo_protocol::{Outcome, RegistrationRule};
 
 pub use self::archivers::Archivers;
 use self::bulk_deletion::BulkDeleter;
+use self::clearing::Clearer;
 pub use self::elections::Elections;
 use self::file_texts::FileTexts;
 use self::file_upkeep::FileUpkeeper;
@@ -74,6 +76,7 @@ pub struct Workers {
     pub(crate) members: Members,
     pub(crate) surveys: HealthSurveys,
     bulk_deletion: BulkDeleter,
+    clearing: Clearer,
     schedule: ScheduledMessages,
     purge: Purger,
     /// Markers, timers and the purge have no pace of their own, so they wait until then after a failure of any of them.
@@ -100,6 +103,7 @@ impl Workers {
         }
         self.retention.keep_up(cx, live);
         self.bulk_deletion.keep_up(cx);
+        self.clearing.keep_up(cx);
         self.schedule.keep_up(cx);
         self.mail.keep_up(cx, live, is_serving);
     }
@@ -146,6 +150,7 @@ impl Workers {
         self.file_upkeep.decided(now, token, is_done);
         self.retention.decided(now, token, is_done);
         self.bulk_deletion.decided(now, token, verdict);
+        self.clearing.decided(now, token, verdict);
         let may_pause = self.timers.decided(token, verdict)
             || self.purge.decided(token)
             || self.markers.decided(live, token, is_done);

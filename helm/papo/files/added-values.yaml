@@ -146,6 +146,10 @@ mail:
   egress:
     to: []
     ports: []
+quotas:
+  disk: ""
+  memory: ""
+  writes: ""
 files:
   maxSize: ""
   accountQuota: ""

@@ -53,8 +53,10 @@ class Files(unittest.TestCase):
 
     def test_files_cannot_get_a_pod_without_a_claim_evicted(self):
         small = "servidor.persistence.enabled=false", "servidor.persistence.sizeLimit=1Gi"
-        self.assertEqual(added_variables(render(*small)), {"PAPO_CHAT_FILE_QUOTA": str(2**29)})
-        self.assertEqual(added_variables(render(*small, "files.chatQuota=0")), {"PAPO_CHAT_FILE_QUOTA": "0"})
+        shares = {"PAPO_ACCOUNT_DISK_QUOTA": str(2**30 // 3), "PAPO_ACCOUNT_WRITE_QUOTA": str(2**27)}
+        self.assertEqual(added_variables(render(*small)), {"PAPO_CHAT_FILE_QUOTA": str(2**29), **shares})
+        self.assertEqual(added_variables(render(*small, "files.chatQuota=0")), {"PAPO_CHAT_FILE_QUOTA": "0", **shares})
+        self.assertEqual(added_variables(render(*small, "quotas.disk=0"))["PAPO_ACCOUNT_DISK_QUOTA"], "0")
         self.assertNotIn("PAPO_CHAT_FILE_QUOTA", added_variables(render(*small, BUCKET)))
 
 

@@ -60,6 +60,7 @@ OTHERS = {
     "push.contact": "mailto:ana@example.org",
     "push.allow": ["push.example:8443"],
     **{f"files.{name}": "7Gi" for name in ("maxSize", "accountQuota", "chatQuota", "messageReserve")},
+    **{f"quotas.{name}": "7Gi" for name in ("disk", "memory", "writes")},
     "files.pageUrl": "https://other.example",
     "files.bucket": "s3://other",
     "backup.bucket": "s3://other",

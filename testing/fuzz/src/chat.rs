@@ -33,10 +33,11 @@ pub const CHANNELS: [&str; 4] = ["geral", "cofre", "obras", "sala"];
 
 /// The names that [`MemoryChat::act`] gives to bots, hooks and tokens.
 const BOTS: [&str; 2] = ["robo", "alertas"];
-/// These are not drawn, because no user can write them.
-const WITHOUT_AUTHOR: [&str; 9] = [
+/// These are not drawn, because no user can write them, or only a coordinator carries them out.
+const WITHOUT_AUTHOR: [&str; 10] = [
     "accept_clock",
     "call_answer",
+    "delete_creations",
     "export_note",
     "file_text",
     "make_public",

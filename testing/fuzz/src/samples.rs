@@ -959,6 +959,8 @@ pub fn write_requests(version: u32) -> Vec<WriteRequest> {
             };
             all.push((Some(name("dora")), RequestId::Client(format!("{service}-6")), Payload::Restore(step)));
         }
+        let clearing = operation("delete_creations", "Geral", "nina", "segredo");
+        all.push((Some(name("bia")), RequestId::Client("delete_creations-6".to_owned()), clearing.into()));
     }
     last.reverse();
     let write_request = |((author, request_id, payload), number): ((Option<Name>, _, _), u8)| WriteRequest {

@@ -18,7 +18,12 @@ impl Channels {
     }
 
     pub(crate) fn has_hook(&self, channel: Index, user: Index) -> bool {
-        self.hooks.range((channel, user, 0)..=(channel, user, u64::MAX)).next().is_some()
+        self.hook_in(channel, user).is_some()
+    }
+
+    /// The id of a token with which that account posts there.
+    pub(crate) fn hook_in(&self, channel: Index, user: Index) -> Option<u64> {
+        self.hooks.range((channel, user, 0)..=(channel, user, u64::MAX)).next().map(|(.., token)| *token)
     }
 
     /// The accounts of the hooks that post to the channels which the user may read.

@@ -160,6 +160,14 @@ impl Files {
         self.by_id.get(&id).is_some_and(|file| file.in_bucket)
     }
 
+    pub(crate) fn owner_of_file(&self, id: FileId) -> Option<Index> {
+        self.by_id.get(&id).map(|file| file.owner)
+    }
+
+    pub(crate) fn unsent_files_of(&self, user: Index) -> impl Iterator<Item = FileId> {
+        self.unsent.keys().filter(move |id| self.by_id[id].owner == user).copied()
+    }
+
     pub(crate) fn message_with_file(&self, id: FileId) -> Option<Index> {
         let Place::Message(message, _) = self.by_id.get(&id)?.place else { return None };
         Some(message)
@@ -366,8 +374,8 @@ pub(crate) fn end_files_of(chat: &mut ChatState, message: Index) {
 
 /// Ends the profile picture and the unsent uploads of an account. The files of its messages stay with them.
 fn forget_user_in_files(chat: &mut ChatState, user: Index) {
-    let unsent = chat.files.unsent.keys().filter(|id| chat.files.by_id[id].owner == user).copied();
-    for id in unsent.chain(chat.files.avatars.remove(&user)).collect::<Vec<_>>() {
+    let avatar = chat.files.avatars.remove(&user);
+    for id in chat.files.unsent_files_of(user).chain(avatar).collect::<Vec<_>>() {
         end_file(chat, id);
     }
 }

@@ -24,7 +24,7 @@ use crate::{ChatState, HandleMention};
 pub(crate) use self::former::*;
 
 /// The most handles of the chat. All of them fit into one reply.
-const MAX_HANDLES: usize = 1000;
+pub(crate) const MAX_HANDLES: usize = 1000;
 
 /// The state of this subject.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -188,6 +188,8 @@ pub(super) fn revoke_tokens(chat: &mut ChatState, ids: BTreeSet<u64>) {
                 chat.note(Change::Account { user: token.user });
             }
             Purpose::Hook(channel) => {
+                // It has no label, but its maker gets the room back with this.
+                chat.erasures.push(ErasableData::Text(token.entry));
                 chat.channels.remove_hook(channel, token.user, id);
                 programs::free_name_of_hooks(chat, token.user);
             }

@@ -47,6 +47,7 @@ pub(super) fn access_grant_of(chat: &ChatState, act: Act, operation: &Operation)
             | AuditAction::Deactivate
             | AuditAction::DeleteAccount
             | AuditAction::DeleteMessages
+            | AuditAction::DeleteCreations
             | AuditAction::DeleteMessage
             | AuditAction::Claim
             | AuditAction::Invitation

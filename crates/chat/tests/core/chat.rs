@@ -40,6 +40,7 @@ mod subscriptions;
 mod targets;
 mod team;
 mod unread;
+mod usage;
 mod wrong_clock;
 
 use papo_fuzz::MemoryChat;

@@ -48,14 +48,17 @@ pub(super) fn of(reason: Reason) -> StatusCode {
         Reason::UnknownService => StatusCode::NOT_FOUND,
         Reason::Refused(refusal) if refusal.as_str().starts_with("no_such_") => StatusCode::NOT_FOUND,
         Reason::Refused(Refusal::FileLost) => StatusCode::GONE,
-        Reason::Refused(Refusal::FileTooLarge | Refusal::AccountQuota) => StatusCode::PAYLOAD_TOO_LARGE,
-        Reason::Refused(Refusal::ChatQuota | Refusal::NoRoom | Refusal::TooManyFiles) => {
-            StatusCode::INSUFFICIENT_STORAGE
+        Reason::Refused(Refusal::FileTooLarge | Refusal::AccountQuota | Refusal::DiskQuota) => {
+            StatusCode::PAYLOAD_TOO_LARGE
         }
+        Reason::Refused(
+            Refusal::ChatQuota | Refusal::NoRoom | Refusal::TooManyFiles | Refusal::NamesFull,
+        ) => StatusCode::INSUFFICIENT_STORAGE,
         Reason::RateLimited | Reason::Refused(Refusal::TooManyCodes) => StatusCode::TOO_MANY_REQUESTS,
         Reason::Refused(Refusal::Bug) => StatusCode::INTERNAL_SERVER_ERROR,
         Reason::Refused(Refusal::BucketFailed) => StatusCode::SERVICE_UNAVAILABLE,
         // `BotLoop` and `TooManyInteractions` get no 429: a retry would keep the loop alive, or run a command late.
+        // Nor does `WriteQuota`: it takes hours to pass.
         // `Other` is a refusal of a later release.
         Reason::Refused(_) | Reason::Ahead | Reason::Behind | Reason::Other => StatusCode::CONFLICT,
         Reason::IdReused => StatusCode::UNPROCESSABLE_ENTITY,

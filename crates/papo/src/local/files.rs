@@ -1,4 +1,4 @@
-//! The servidores' settings for files. They are passed on as text, and the servidores check them.
+//! The servidores' settings for files and quotas. They are passed on as text, and the servidores check them.
 
 use std::net::IpAddr;
 
@@ -16,6 +16,15 @@ pub(super) struct FileSettings {
     /// What all files may take [default: no limit]
     #[arg(long, value_name = "SIZE")]
     chat_file_quota: Option<String>,
+    /// How much of the disk the long messages and the files of one account may take; 0 is no limit [default: a third of the room on it]
+    #[arg(long, value_name = "SIZE")]
+    account_disk_quota: Option<String>,
+    /// How much memory the channels, bots, hooks and files of one account may take; 0 is no limit [default: a 16th of the memory limit]
+    #[arg(long, value_name = "SIZE")]
+    account_memory_quota: Option<String>,
+    /// How much of the disk the recent writes of one account may take for good; 0 is no limit [default: an eighth of the room on it]
+    #[arg(long, value_name = "SIZE")]
+    account_write_quota: Option<String>,
     /// Free space on the disk that files never take [default: a quarter of it, at most 4GiB]
     #[arg(long, value_name = "SIZE")]
     message_reserve: Option<String>,
@@ -49,6 +58,9 @@ impl FileSettings {
             ("max-file-size", self.max_file_size),
             ("account-file-quota", self.account_file_quota),
             ("chat-file-quota", self.chat_file_quota),
+            ("account-disk-quota", self.account_disk_quota),
+            ("account-memory-quota", self.account_memory_quota),
+            ("account-write-quota", self.account_write_quota),
             ("message-reserve", self.message_reserve),
             ("upload-expiry", self.upload_expiry),
             ("page-url", self.page_url.or(Some(page))),

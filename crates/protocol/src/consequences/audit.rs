@@ -108,6 +108,7 @@ pub enum AuditAction {
     RegistrationClosed,
     AdmitKeyless,
     RefuseKeyless,
+    DeleteCreations,
 }
 
 impl AuditAction {

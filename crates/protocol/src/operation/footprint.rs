@@ -36,8 +36,10 @@ pub enum Holding {
     File,
     /// The place of somebody else in a channel.
     Member,
-    /// A text that the state holds or lists, such as a subject or a scheduled message.
+    /// A text that the state holds, such as a subject or the label of a token.
     Text,
+    /// Something whose text only the log holds, such as a scheduled message or a bot's view.
+    Reference,
 }
 
 impl Holding {
@@ -60,9 +62,8 @@ impl Operation {
             Self::AddEmoji(_) => Holds(Holding::Emoji),
             Self::StartUpload(_) => Holds(Holding::File),
             Self::InviteToChannel(_) => Holds(Holding::Member),
-            Self::CreateToken(_) | Self::CreateReadToken(_) | Self::ScheduleMessage(_) | Self::ShowView(_) => {
-                Holds(Holding::Text)
-            }
+            Self::CreateToken(_) | Self::CreateReadToken(_) => Holds(Holding::Text),
+            Self::ScheduleMessage(_) | Self::ShowView(_) => Holds(Holding::Reference),
             Self::SetHandle(it) => unless(it.remove, Holds(Holding::Handle)),
             Self::SetCommand(it) => unless(it.remove, Holds(Holding::Command)),
             Self::SetSubject(it) => unless(it.subject.is_none(), Holds(Holding::Text)),
@@ -112,6 +113,7 @@ impl Operation {
             | Self::DeleteMessage(_)
             | Self::DeleteMessages(_)
             | Self::MessagesDeleted(_)
+            | Self::DeleteCreations(_)
             | Self::DeleteChannel(_)
             | Self::DeleteAccount(_)
             | Self::KeepTraces(_)

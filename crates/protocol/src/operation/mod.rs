@@ -192,6 +192,7 @@ operations! {
     "device_used" 6 credentials::device_used::NoteDeviceUse,
     "past_act" 6 administration::past_act::PastAct,
     "past_calls" 6 attention::past_calls::PastCalls,
+    "delete_creations" 6 administration::delete_creations::DeleteCreations,
 }
 
 /// What is known of one kind of operation without the state of the chat.

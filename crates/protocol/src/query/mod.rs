@@ -53,7 +53,7 @@ pub use super::consequences::{AuditAction, AuditSource};
 pub use super::files::reads::custom_emoji::{EmojiInfo, EmojiPage};
 pub use super::files::reads::download::FilePart;
 pub use super::files::reads::file::FileState;
-pub use super::files::reads::storage::{AccountStorage, StorageInfo};
+pub use super::files::reads::storage::{AccountLimits, AccountStorage, AccountUsage, StorageInfo, UsageOf};
 pub use super::handles::reads::handles::{HandleInfo, HandleList};
 pub use super::logins::reads::admission_rules::AdmissionRules;
 pub use super::logins::reads::refused_logins::{RefusedLogin, RefusedLoginList};

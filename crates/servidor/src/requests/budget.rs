@@ -1,7 +1,8 @@
 //! Slows writes down before their request ids fill the memory.
 //!
 //! Every write is remembered for a day, so that a retry takes no effect. Three quarters of the room for that can be used at
-//! any rate. The rest is spread over a day, by which time the oldest ids are forgotten.
+//! any rate. The rest is spread over a day, by which time the oldest ids are forgotten. It takes several accounts to
+//! get there, because [each has a quota](super::quotas).
 
 use std::time::Duration;
 
@@ -22,9 +23,6 @@ const BASE_BYTES: u64 = 80 << 20;
 const ID_BYTES: u64 = 36;
 /// However small the limit is, there is room for one id in each of this many bytes.
 const LEAST_SHARE: u64 = 1024;
-/// Names may take this part of the memory, and at least that many bytes.
-const NAME_SHARE: u64 = 8;
-const LEAST_NAME_BYTES: u64 = 1 << 20;
 /// How long an id is remembered at most.
 const REMEMBERED: Duration = Duration::from_hours(25);
 /// What one author may take of the slow rate, so that others still get through.
@@ -44,6 +42,10 @@ impl Budget {
     pub(super) fn new(memory: u64) -> Self {
         let slowed = LogLimiter::new(log_slowed);
         Self { memory, all: Bucket::default(), authors: Buckets::new(AUTHOR_RATE), slowed }
+    }
+
+    pub(super) const fn memory(&self) -> u64 {
+        self.memory
     }
 
     /// How many ids fit beside `history` bytes.
@@ -73,16 +75,11 @@ impl Budget {
         fallback: &RequestId,
     ) -> bool {
         let (ids, history) = (chat.request_ids(), chat.history_memory());
-        let has_room_for_names = chat.name_memory() < (self.memory / NAME_SHARE).max(LEAST_NAME_BYTES);
-        if !request.service().is_write() || has_room_for_names && ids < self.threshold(history) {
+        if !request.service().is_write() || ids < self.threshold(history) {
             return true;
         }
         let user =
             request.author.as_ref().map_or(Some(0), |author| channels::id_of(chat, NameKind::User, author));
-        // A name is never forgotten, even if its write is refused.
-        if user.is_none() && !has_room_for_names {
-            return false;
-        }
         // The ids of imports have a bound of their own.
         let is_import = matches!(request.body, Body::Import { .. } | Body::Restore(_));
         let is_retry = user.is_some_and(|user| request.earlier_verdict_of(chat, user, fallback).is_some());

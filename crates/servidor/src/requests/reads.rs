@@ -13,7 +13,7 @@ use papo_protocol::query::{Query, QueryReply};
 use papo_protocol::wire::Service;
 use papo_protocol::wire::reply::{Answer, Failure, Reason};
 use papo_protocol::wire::request::{BadRequest, Body};
-use papo_protocol::{Outcome, Refusal};
+use papo_protocol::{Operation, Outcome, Refusal};
 use papo_service::Activity;
 use papo_store::{PageQuery, ReadError, RecordsQuery, SinceQuery};
 
@@ -164,7 +164,8 @@ impl<B> ClientRequests<B> {
             Ok(Step::Status) => return self.tell_status(now, replica, token),
             Ok(Step::Answer(answer)) => {
                 let Pending { origin, request, .. } = self.pending.remove(&token)?;
-                let finished = Finished { origin, answer: Ok(exchanged.restore(answer)), index: None };
+                let answer = self.check_login(now, replica, &request).map(|()| exchanged.restore(answer));
+                let finished = Finished { origin, answer, index: None };
                 return self.reply_once_listed(now, replica, &request, finished);
             }
             Err(reason) => Err(reason),
@@ -185,7 +186,11 @@ impl<B> ClientRequests<B> {
         let asker = Asker { chat: replica.chat(), live: &mut self.live, now: now.instant, time, user };
         let plan = contain("plan", Service::of_query(query), || query.rule().plan(asker));
         assert!(!self.live.is_poisoned(), "a query has panicked while it changed the state outside the log");
-        plan?.map_err(Reason::from)
+        let mut plan = plan??;
+        if let (Plan::Reply(QueryReply::Storage(storage)), Some(user)) = (&mut plan, user) {
+            self.add_usage(now, replica, user, storage);
+        }
+        Ok(plan)
     }
 
     fn follow(
@@ -239,6 +244,12 @@ impl<B> ClientRequests<B> {
         replica: &mut Replica,
         token: RequestToken,
     ) -> Option<Outgoing<B>> {
+        // A chunk was checked before it queued up, and may be in the bucket by now.
+        let is_chunk =
+            matches!(self.pending.get(&token)?.request.body.operation(), Some(Operation::UploadChunk(_)));
+        if !is_chunk && let Some(refused) = self.refuse_beyond_quota(now, replica, token) {
+            return Some(refused);
+        }
         let Pending { request, fallback, deadline, .. } = self.pending.get_mut(&token)?;
         let (salt, is_online) =
             (self.submitter.salt(), &|user| self.live.online.is_online(user, now.instant));

@@ -258,9 +258,16 @@ fn every_operation_of_the_openapi_document_succeeds() {
     ] {
         api.call(&ana, service, &data);
     }
-    for service in
-        ["directory_entry", "email", "display_name", "guest", "deactivate", "delete_messages", "reactivate"]
-    {
+    for service in [
+        "directory_entry",
+        "email",
+        "display_name",
+        "guest",
+        "deactivate",
+        "delete_messages",
+        "delete_creations",
+        "reactivate",
+    ] {
         api.call(&ana, service, &json!({ "user": "nina" }));
     }
     let secret = text(&api.call(&ana, "second_factor", &json!({}))["secret"]);

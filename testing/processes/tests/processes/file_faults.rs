@@ -178,6 +178,8 @@ fn the_smallest_disk_limits_files_and_keeps_room_for_messages() {
     let mut volumes = Vec::new();
     for servidor in cluster.servidores() {
         assert_eq!(cluster.process(&servidor).terminate(), ProcessExit::Exited(0));
+        // One account is to fill them.
+        cluster.process(&servidor).add_arguments(&["--account-disk-quota=0".to_owned()]);
         let size = if servidor == smallest { SMALLEST } else { 4 * SMALLEST };
         volumes.push(
             Volume::over(&cluster.data(&servidor), size as u64)

@@ -89,7 +89,7 @@ impl Chat {
 }
 
 /// Each of `headers` ends with a CRLF.
-fn send(port: u16, request: &str, headers: &str, body: &[u8]) -> HttpResponse {
+pub(crate) fn send(port: u16, request: &str, headers: &str, body: &[u8]) -> HttpResponse {
     let mut stream = TcpStream::connect(local(port)).expect("it listens");
     stream.set_read_timeout(Some(PATIENCE)).expect("a socket has one");
     let length = body.len();

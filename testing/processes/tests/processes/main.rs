@@ -63,6 +63,7 @@ mod private;
 mod probes;
 mod public_channels;
 mod push;
+mod quotas;
 mod release_2339d91;
 mod release_2a59ace;
 mod release_2ec15c8;

@@ -13,8 +13,9 @@ use super::operations::Author;
 use super::reference_log::ReferenceLog;
 use crate::checks::files::{File, Place, content};
 
-/// The operations that only this module draws, and those that need a picture or an import, which runs lack.
-pub(super) const OPERATIONS: [&str; 12] = [
+/// The operations that only this module draws, and those that need a picture or an import, which runs lack. `delete_creations` only leads
+/// to deletions that are drawn anyway.
+pub(super) const OPERATIONS: [&str; 13] = [
     "upload",
     "chunk",
     "cancel_upload",
@@ -27,6 +28,7 @@ pub(super) const OPERATIONS: [&str; 12] = [
     "import_mark",
     "past_act",
     "past_calls",
+    "delete_creations",
 ];
 
 impl Author<'_> {

@@ -19,7 +19,8 @@ impl Rule for DeleteChannel {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let channel = self.channel.id(context.index);
-        if !channels::may_delete_abandoned(chat, context.author, channel) {
+        let is_cleared = chat.accounts.is_admin(context.author) && chat.usage.is_clearing_channel(channel);
+        if !is_cleared && !channels::may_delete_abandoned(chat, context.author, channel) {
             channels::require_moderator(chat, context, &self.channel)?;
         }
         // An import must not delete channels of this chat, and backups hold nothing of deleted ones.

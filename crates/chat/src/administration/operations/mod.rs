@@ -3,6 +3,7 @@
 pub(crate) mod audit_note;
 pub(crate) mod deactivate;
 pub(crate) mod delete_channel;
+pub(crate) mod delete_creations;
 pub(crate) mod delete_messages;
 pub(crate) mod device_copies;
 pub(crate) mod directory_status;

@@ -40,7 +40,7 @@ const FAILURES: [(&str, &str, &str); 13] = [
         "Unavailable",
         "The chat cannot answer now. Nothing has happened, unless `outcome` is `unknown`.",
     ),
-    ("507", "NoRoom", "The chat has no room for the file."),
+    ("507", "NoRoom", "The chat has no room for the file or the name."),
 ];
 
 pub(super) static DOCUMENT: LazyLock<String> = LazyLock::new(|| {

@@ -199,6 +199,7 @@ fn the_property_covers_every_operation() {
             "export_note",
             "file_text",
             "call_answer",
+            "delete_creations",
         ]
         .contains(service)
     });

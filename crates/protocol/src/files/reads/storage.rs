@@ -3,7 +3,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::query::{Audience, QueryFacts, QueryHandler};
 
-/// Tells the limits for files, and how much of them is used.
+/// Tells the limits for files and for accounts, and how much of them is used.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Storage {}
 
@@ -29,6 +29,64 @@ pub struct StorageInfo {
     /// For administrators: the 100 accounts whose files take most.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub accounts: Vec<AccountStorage>,
+    /// What the asker takes of the quotas. A member shares them with their bots and hooks.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub usage: Option<AccountUsage>,
+    /// The quotas of each account.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub limits: Option<AccountLimits>,
+    /// For administrators: the 100 accounts that are nearest to a quota.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub heaviest: Vec<AccountUsage>,
+}
+
+/// The quotas of an account, in bytes. One that is absent is off.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct AccountLimits {
+    /// Beyond it, long messages and files are refused with `disk_quota`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub disk: Option<u64>,
+    /// From it on, channels, bots, hooks and files are refused with `memory_quota`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub memory: Option<u64>,
+}
+
+/// What an account takes of its quotas.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct AccountUsage {
+    /// Its name, if this is about one account.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub user: Option<String>,
+    /// Whom this is about.
+    pub of: UsageOf,
+    /// The bytes that its long messages and its files take of each disk.
+    pub disk: u64,
+    /// The bytes of memory that its channels, bots, hooks, files and the like take.
+    pub memory: u64,
+    /// How much of its allowance of writes it has used, in per cent. From 100 on, writes are refused with `write_quota`.
+    pub writes: u64,
+    /// How many channels and groups it has made.
+    pub channels: u32,
+    /// How many bots and names of hooks it has made.
+    pub bots: u32,
+    /// How many files it has.
+    pub files: u32,
+    /// Whether a `delete_creations` or a `delete_messages` for it is still being carried out.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub clearing: bool,
+}
+
+/// Whose use is described.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum UsageOf {
+    /// One account.
+    #[default]
+    Account,
+    /// All deleted accounts together.
+    Deleted,
+    /// All clients without a login together.
+    Anonymous,
 }
 
 /// What the files of one account take.

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use papo_access::recognise;
 use papo_chat::replica::{Replica, RequestToken};
-use papo_chat::{ChatState, channels, files};
+use papo_chat::{ChatState, channels, files, usage};
 use papo_protocol::clock::Now;
 use papo_protocol::log::{Blob, NameKind};
 use papo_protocol::operation::UploadChunk;
@@ -45,6 +45,8 @@ impl<B> ClientRequests<B> {
                 upload.in_bucket = self.storage.has_bucket;
                 if !is_restored {
                     upload.limits = self.storage.settings.limits();
+                    let shared = usage::file_bytes_of_relatives(chat, user);
+                    upload.limits.account = upload.limits.account.map(|quota| quota.saturating_sub(shared));
                 }
                 let is_full = self.transfers.memory.is_some_and(|most| chat.files.file_memory() >= most);
                 let memory = if is_full { Err(Refusal::TooManyFiles) } else { Ok(()) };
@@ -58,6 +60,11 @@ impl<B> ClientRequests<B> {
         let (checked, chunk_of) = contain("check", service, check).unwrap_or((Err(Refusal::Bug), None));
         // A retry must not be refused for what its first attempt has done.
         let is_retry = request.earlier_verdict_of(chat, user, fallback).is_some();
+        if let (Ok(()), Some(_)) = (checked, chunk_of)
+            && let Some(refused) = self.refuse_beyond_quota(now, replica, token)
+        {
+            return Some(refused);
+        }
         match (checked, chunk_of) {
             _ if is_retry => self.order(now, replica, token),
             (Err(refusal), _) => self.answer(now, replica, token, Err(refusal.into())),

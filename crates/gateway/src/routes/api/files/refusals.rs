@@ -20,7 +20,13 @@ pub(super) fn refused(refusal: Refusal) -> Refused {
 pub(super) const fn is_limit(reason: Reason) -> bool {
     matches!(
         reason,
-        Reason::Refused(Refusal::FileTooLarge | Refusal::AccountQuota | Refusal::ChatQuota | Refusal::NoRoom)
+        Reason::Refused(
+            Refusal::FileTooLarge
+                | Refusal::AccountQuota
+                | Refusal::ChatQuota
+                | Refusal::NoRoom
+                | Refusal::DiskQuota
+        )
     )
 }
 

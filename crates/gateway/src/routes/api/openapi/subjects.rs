@@ -149,7 +149,8 @@ ready."}}]`. The `layout` of the type `PresentMessage` describes all blocks."#,
         name: "administration",
         requests: "setup team_name team_picture device_copies admission password_rules require_second_factor role invitation \
             invitation_link invitations named_invitations revoke_invitation guest departure deactivate reactivate \
-            delete_messages email display_name end_sessions review suspensions reinstate audit audit_trail cluster",
+            delete_messages delete_creations email display_name end_sessions review suspensions reinstate audit \
+            audit_trail cluster",
         description: "These requests are for administrators, unless they say otherwise. Some need the right to invite a
 name, such as `email`, `connect_login`, `keep_account` and resetting a second factor. Only an
 operator has that right for another administrator, or while registration is `closed`.",
