@@ -50,6 +50,7 @@ import './stories/reading.mjs';
 import './stories/setup.mjs';
 import './stories/plain-http.mjs';
 import './stories/large-chat.mjs';
+import './stories/quotas.mjs';
 import './stories/finding.mjs';
 import './stories/offline.mjs';
 import './stories/kept-files.mjs';

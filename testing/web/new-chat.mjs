@@ -12,11 +12,14 @@ import { browser } from './stage.mjs';
 /** Within the hundred ports of the run, above those of its shared chat. */
 export const LOWEST = Number(process.env.WITH_LOCAL_PORTS) + 60;
 
-/** Starts a chat at a terminal, which `script` provides. @param {object} context @param {string} flags @returns {Promise<string>} the link that it prints */
-export async function startAtTerminal(context, flags) {
+/**
+ * Starts a chat at a terminal, which `script` provides.
+ * @param {object} context @param {string} flags @param {Record<string, string>} [variables] @returns {Promise<string>} the link that it prints
+ */
+export async function startAtTerminal(context, flags, variables) {
   const data = mkdtempSync(join(tmpdir(), 'papo-setup-'));
   const command = `exec '${program('papo')}' local --no-client --servidores 1 ${flags} --ports ${LOWEST} --data '${data}'`;
-  const terminal = spawn('script', ['--quiet', '--command', command, '/dev/null'], { env: { ...process.env, PAPO_KEYS: undefined, SHELL: '/bin/sh' } });
+  const terminal = spawn('script', ['--quiet', '--command', command, '/dev/null'], { env: { ...process.env, ...variables, PAPO_KEYS: undefined, SHELL: '/bin/sh' } });
   const ended = once(terminal, 'exit');
   context.after(async () => {
     terminal.stdin.end('\x03');
