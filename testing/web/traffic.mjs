@@ -15,7 +15,7 @@ export class Traffic {
 
   /** The requests without an answer, by their ids, and whether each is the first of its kind. @type {Map<unknown, boolean>} */
   #open = new Map();
-  /** A screen that polls repeats a request for ever, and is at rest nevertheless. @type {Set<string>} */
+  /** Repeated requests do not count, because a screen polls the more often the slower the machine is. @type {Set<string>} */
   #made = new Set();
   #activeAt = performance.now();
   /** What has arrived of a long event. */
@@ -71,16 +71,17 @@ export class Traffic {
   /** @param {string} service @param {string} keys @param {unknown} id a signal has none */
   #begin(service, keys, id) {
     const isNew = !this.#made.has(service + keys);
+    if (id) this.#open.set(id, isNew);
+    if (!isNew) return;
     this.#made.add(service + keys);
     this.requests += 1;
     this.services[service] = (this.services[service] ?? 0) + 1;
-    if (id) this.#open.set(id, isNew);
-    if (isNew) this.#activeAt = performance.now();
+    this.#activeAt = performance.now();
   }
 
   /** @param {unknown} id @param {number} bytes */
   #end(id, bytes) {
-    this.bytes += bytes;
+    if (this.#open.get(id) !== false) this.bytes += bytes;
     if (this.#open.get(id)) this.#activeAt = performance.now();
     this.#open.delete(id);
   }
