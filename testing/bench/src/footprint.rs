@@ -93,16 +93,21 @@ pub(crate) fn memory(system: &mut Cluster) -> Result<BTreeMap<String, f64>, Fail
 
 /// Returns the resident memory of a process, in MiB.
 pub(crate) fn resident(process: &Process) -> Result<f64, Failure> {
-    mebibytes(process, "VmRSS:")
+    mebibytes(process.pid(), "VmRSS:")
 }
 
 /// Returns the most resident memory that a process has ever had, in MiB.
 pub(crate) fn peak(process: &Process) -> Result<f64, Failure> {
-    mebibytes(process, "VmHWM:")
+    mebibytes(process.pid(), "VmHWM:")
 }
 
-fn mebibytes(process: &Process, key: &str) -> Result<f64, Failure> {
-    of(process.pid(), "status", |status| {
+/// Returns the [`peak`] of the process with this id.
+pub(crate) fn peak_of(pid: u32) -> Result<f64, Failure> {
+    mebibytes(Some(pid), "VmHWM:")
+}
+
+fn mebibytes(pid: Option<u32>, key: &str) -> Result<f64, Failure> {
+    of(pid, "status", |status| {
         let line = status.lines().find(|line| line.starts_with(key))?;
         let kib: f64 = line.split_whitespace().nth(1)?.parse().ok()?;
         Some(kib / 1024.0)

@@ -23,6 +23,7 @@
 //! | `bots` | what bots in Socket Mode cost writers |
 //! | `keywords` | what the keywords of 1000 people cost writers |
 //! | `company` | the busiest minutes of 10,000 people, and the loss of a gateway |
+//! | `growth` | what each request costs in a team, and in one of ten times its size |
 //! | `outage` | what clients notice when a process is killed |
 //! | `report` | the table and the JSON |
 //!
@@ -45,6 +46,7 @@ mod fill;
 mod flood;
 mod footprint;
 mod generator;
+mod growth;
 mod history;
 mod import;
 mod keywords;
@@ -182,6 +184,9 @@ fn measure(bench: &Bench) -> Result<Report, Failure> {
     }
     if all || only.only_company {
         report.company = Some(company::measure(bench)?);
+    }
+    if all || only.only_growth {
+        report.growth = Some(growth::measure(bench)?);
     }
     measure_old_chat(bench, &mut report)?;
     if all || only.only_room {

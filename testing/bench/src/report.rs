@@ -17,6 +17,7 @@ use crate::echo::EchoLimit;
 use crate::files::Files;
 use crate::flood::Flood;
 use crate::footprint::{self, Memory};
+use crate::growth::Growth;
 use crate::history::CatchUp;
 use crate::import::Import;
 use crate::keywords::Keywords;
@@ -51,6 +52,7 @@ pub(crate) struct Report {
     pub(crate) pages: Option<OpenPages>,
     pub(crate) bots: Option<Bots>,
     pub(crate) company: Option<Companies>,
+    pub(crate) growth: Option<Growth>,
     pub(crate) history: Option<Reads>,
     pub(crate) messages: Option<Reads>,
     pub(crate) unread: Option<Reads>,
@@ -227,6 +229,7 @@ impl Report {
                 footprint::list(peaks)
             )?;
         }
+        self.growth.iter().try_for_each(|growth| write!(f, "\n{growth}"))?;
         self.import.iter().try_for_each(|import| write!(f, "\n{import}"))?;
         self.moving_in.iter().try_for_each(|moving_in| write!(f, "\n{moving_in}"))?;
         self.moving_out.iter().try_for_each(|moving_out| write!(f, "\n{moving_out}"))?;

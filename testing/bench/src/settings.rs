@@ -3,6 +3,7 @@ use std::time::Duration;
 
 use papo_service::{Mistake, Settings};
 
+use crate::growth::FEWEST_PEOPLE;
 use crate::writes::NATS_PROGRAMS;
 
 /// The programs in the folder of `--previous`.
@@ -15,8 +16,8 @@ const PAPO_PROGRAMS: [&str; 6] = ["papo", "broker", "gateway", "proxy", "referen
 /// machine, the ratio between the two is what counts. Further systems show uploads, what clients notice when a process is killed,
 /// and what ten years of history cost. testing/bench/README.md explains the figures.
 ///
-/// This takes most of an hour; `--rounds 1 --duration 1s --play 5s --timed 100 --messages 20000` is much shorter. The flags --only-... choose parts, and can be
-/// combined.
+/// This takes over an hour; `--rounds 1 --duration 1s --play 5s --timed 100 --messages 20000 --people 20 --requests publish` is much
+/// shorter. The flags --only-... choose parts, and can be combined.
 ///
 /// Exit codes: 0 success, 1 the measurement failed, 64 usage, 74 disk, 78 configuration.
 #[derive(Clone, Debug, clap::Parser)]
@@ -31,7 +32,7 @@ pub(crate) struct BenchSettings {
     /// Rounds in which the compared systems take turns [default: 5 for writes, 1 for imports and the company]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=25))]
     pub(crate) rounds: Option<u16>,
-    /// Compare writes, imports and the company with the release whose programs are in DIR; `make bench` builds one
+    /// Compare writes, imports, the company and growth with the release whose programs are in DIR; `make bench` builds one
     #[arg(long, value_name = "DIR")]
     pub(crate) previous: Option<PathBuf>,
     /// Compare writes with NATS, whose server and clients are in DIR; `make bench` builds them
@@ -67,6 +68,13 @@ pub(crate) struct BenchSettings {
     /// Then it writes 15 further messages a second until so many are timed, and a gateway is killed
     #[arg(long, value_name = "N", default_value_t = 1000, value_parser = clap::value_parser!(u32).range(1..))]
     pub(crate) timed: u32,
+    /// People in the smaller of the two teams whose requests are compared
+    #[arg(long, value_name = "N", default_value_t = 1000)]
+    #[arg(value_parser = clap::value_parser!(u16).range(i64::from(FEWEST_PEOPLE)..=5000))]
+    pub(crate) people: u16,
+    /// Compare only the requests whose names begin like one of these, such as `publish,conversations.,papo,screen`
+    #[arg(long, value_name = "NAME,...", value_delimiter = ',')]
+    requests: Vec<String>,
     /// A directory on the disk to measure; all processes keep their data there
     #[arg(long, value_name = "DIR", default_value_os_t = std::env::temp_dir())]
     pub(crate) dir: PathBuf,
@@ -119,6 +127,9 @@ pub(crate) struct Parts {
     /// Measure only the busiest minutes of a company, and of a tenth of it
     #[arg(long)]
     pub(crate) only_company: bool,
+    /// Measure only how the cost of each request grows from a team of --people to ten times as many
+    #[arg(long)]
+    pub(crate) only_growth: bool,
     /// Measure only starts with both histories and with the recent messages, and the memory that these take
     #[arg(long)]
     pub(crate) only_start: bool,
@@ -178,6 +189,11 @@ impl BenchSettings {
     /// The number of people, and of channels, in both histories.
     pub(crate) fn team(&self) -> usize {
         (self.messages / 100).clamp(20, 1_000) as usize
+    }
+
+    /// Whether the growth of the request with this name is measured.
+    pub(crate) fn times_request(&self, name: &str) -> bool {
+        self.requests.is_empty() || self.requests.iter().any(|start| name.starts_with(start))
     }
 
     /// Whether JSON is written to standard output.
