@@ -60,3 +60,13 @@ pub(super) fn page_of<T: Ord>(mut items: Vec<T>, offset: usize, count: usize) ->
     items.sort_unstable();
     items.into_iter().skip(offset)
 }
+
+/// Applies the keys `skip` and `count` to a list. Also returns the reply's `skipped`.
+pub(crate) fn part_of<I: Iterator>(
+    mut list: I,
+    skip: Option<usize>,
+    count: Option<usize>,
+) -> (std::iter::Take<I>, Option<usize>) {
+    let skipped = skip.map(|skip| list.by_ref().take(skip).count());
+    (list.take(count.unwrap_or(usize::MAX)), skipped)
+}

@@ -153,7 +153,7 @@ impl Ask {
             Self::Read(query) => read(query)?,
             Self::Users => read(Users {}.into())?,
             Self::Channels => read(Channels {}.into())?,
-            Self::About { channel } => read(About { channel: channel.as_str().into(), limit: None }.into())?,
+            Self::About { channel } => read(About::of(channel.as_str()).into())?,
             Self::History { of, page, limit } => {
                 let conversation = match of {
                     ConversationName::Channel(channel) => {

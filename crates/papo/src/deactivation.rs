@@ -1,5 +1,6 @@
 //! `papo deactivate` and `reactivate`: somebody leaves, or comes back.
 
+use std::collections::BTreeSet;
 use std::ffi::OsString;
 use std::io::stdout;
 use std::process::ExitCode;
@@ -7,7 +8,6 @@ use std::process::ExitCode;
 use papo_protocol::operation;
 use papo_protocol::query::{Departure, Handover, QueryReply};
 use papo_protocol::wire::names;
-use papo_protocol::wire::request::Body;
 use papo_service::{Boot, Failure, Settings, print_line};
 
 use crate::operator::{Operator, Servidores, about_account, checked, unexpected};
@@ -93,23 +93,19 @@ pub(crate) fn reactivate(arguments: Vec<OsString>) -> ExitCode {
 }
 
 fn guest_until(operator: &mut Operator, name: &str) -> Result<Option<String>, Failure> {
-    let people = people::all_pages(|page| operator.send(Body::read(page)))?;
-    let key = names::key(name);
-    Ok(people
-        .into_iter()
-        .find(|person| names::key(&person.user) == key)
-        .and_then(|person| person.guest_until))
+    Ok(people::find(operator, name)?.and_then(|person| person.guest_until))
 }
 
 /// Says what becomes of each other active account that may be the same person's.
 fn twins(operator: &mut Operator, name: &str) -> Result<Vec<String>, Failure> {
     let pairs = doubles::read(operator, Some(name))?.doubles;
-    if pairs.is_empty() {
-        return Ok(Vec::new());
+    let mut others = Vec::new();
+    for other in pairs.iter().flat_map(|pair| [&pair.user, &pair.other]).collect::<BTreeSet<_>>() {
+        if names::key(other) != names::key(name) {
+            others.extend(people::find(operator, other)?.filter(|person| !person.removed));
+        }
     }
-    let people = people::all_pages(|page| operator.send(Body::read(page)))?;
-    let others = people.iter().filter(|it| !it.removed && names::key(&it.user) != names::key(name));
-    let lines = others.filter_map(|person| {
+    let lines = others.iter().filter_map(|person| {
         let twin = &person.user;
         let pair = pairs.iter().find(|pair| [&pair.user, &pair.other].contains(&twin))?;
         Some(match (pair.confirmed, person.admin) {

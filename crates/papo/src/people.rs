@@ -77,8 +77,7 @@ pub(crate) fn role(arguments: Vec<OsString>) -> ExitCode {
         let admin = role == RoleName::Admin;
         let operation = checked(SetRole { user: name.as_str().into(), admin })?;
         let mut operator = Operator::new(&boot.context, servidores)?;
-        let is_that_guest = |person: &Person| person.guest && names::key(&person.user) == names::key(&name);
-        if !admin && all_pages(|page| operator.send(Body::read(page)))?.iter().any(is_that_guest) {
+        if !admin && find(&mut operator, &name)?.is_some_and(|person| person.guest) {
             operator.write(
                 checked(SetGuest { user: name.as_str().into(), until: None, remove: true })?,
                 |_| None,
@@ -97,12 +96,22 @@ pub(crate) fn role(arguments: Vec<OsString>) -> ExitCode {
     })
 }
 
+/// Returns the account with this name.
+pub(crate) fn find(operator: &mut Operator, name: &str) -> Result<Option<Person>, Failure> {
+    // A servidor of release 0.5.0 ignores `only`, and lists everybody.
+    let people =
+        all_pages(|page| operator.send(Body::read(query::People { only: Some(name.into()), ..page })))?;
+    let key = names::key(name);
+    Ok(people.into_iter().find(|person| names::key(&person.user) == key))
+}
+
 pub(crate) fn all_pages(
     mut ask: impl FnMut(query::People) -> Result<Result<Answer, Refusal>, Failure>,
 ) -> Result<Vec<Person>, Failure> {
     let (mut people, mut after) = (Vec::new(), None);
     loop {
-        let answer = ask(query::People { after })?.map_err(|refusal| Failure::failed(refusal.english()))?;
+        let answer =
+            ask(query::People::after(after))?.map_err(|refusal| Failure::failed(refusal.english()))?;
         let Answer::Read(QueryReply::People(page)) = answer else { return Err(unexpected()) };
         after = page.next;
         people.extend(page.people);
@@ -192,7 +201,7 @@ mod tests {
 
     #[test]
     fn every_page_is_read() {
-        let people = all_pages(|query::People { after }| {
+        let people = all_pages(|query::People { after, .. }| {
             let (user, next) = match after {
                 None => ("ana", Some(4)),
                 Some(4) => ("bia", Some(9)),

@@ -108,7 +108,7 @@ impl Actors {
     fn of(chat: &ChatState) -> Self {
         let (mut people, mut after) = (Vec::new(), Some(0));
         while after.is_some() {
-            let QueryReply::People(page) = ask(chat, None, &People { after }) else { unreachable!() };
+            let QueryReply::People(page) = ask(chat, None, &People::after(after)) else { unreachable!() };
             people.extend(page.people.into_iter().filter(|person| !person.removed));
             after = page.next;
         }
@@ -130,7 +130,7 @@ impl Actors {
         let id = channels::id_of(chat, NameKind::Channel, &spelled(channel));
         self.admins.first().filter(|_| id.is_some_and(|id| !chat.channels.may_read(None, id))).is_some_and(
             |admin| {
-                let QueryReply::Directory(directory) = ask(chat, Some(*admin), &Directory {}) else {
+                let QueryReply::Directory(directory) = ask(chat, Some(*admin), &Directory::default()) else {
                     unreachable!()
                 };
                 directory

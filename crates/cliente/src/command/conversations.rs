@@ -76,7 +76,7 @@ pub(super) const COMMANDS: &[Command] = &[
             "shows the channels with their subjects, and your groups",
         ),
         fields: &[],
-        run: |_, _, _| Ok(Action::Query(Directory {}.into())),
+        run: |_, _, _| Ok(Action::Query(Directory::default().into())),
     },
     Command {
         words: &["grupo", "group"],

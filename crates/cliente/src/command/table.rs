@@ -361,7 +361,7 @@ fn delete_last(me: &str, page: ReadHistory) -> Result<Action, String> {
 }
 
 fn about(here: &Here<'_>, channel: &str) -> Result<Action, String> {
-    Ok(Action::Query(About { channel: here.channel_or(channel)?.into(), limit: None }.into()))
+    Ok(Action::Query(About::of(here.channel_or(channel)?).into()))
 }
 
 fn publish(channel: &str, text: &str) -> Action {

@@ -434,7 +434,7 @@ impl<C: Chat> Controller<C> {
                 );
             }
             // Only the directory has groups.
-            Action::Channels if is_person => self.request(Pending::Query(Directory {}.into())),
+            Action::Channels if is_person => self.request(Pending::Query(Directory::default().into())),
             Action::Channels => self.request(Pending::Query(Channels {}.into())),
             Action::People => self.request_as_user(Pending::People(PeopleQuery::shown())),
             Action::Notify(of, level) => {

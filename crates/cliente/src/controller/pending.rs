@@ -130,7 +130,7 @@ impl Pending {
                 ..Messages::default()
             }),
             Self::Query(query) | Self::Background(query) => Ask::Read(query.clone()),
-            Self::Titles => Ask::Read(Directory {}.into()),
+            Self::Titles => Ask::Read(Directory::default().into()),
             Self::Bell(reply) => {
                 Ask::read(Activity { before: Some(reply + 1), limit: Limit::new(1), unread: false })
             }
@@ -139,7 +139,7 @@ impl Pending {
                 MarkAsRead { target: marker.upto, earlier: true, ..MarkAsRead::default() }.into()
             }
             Self::UnreadAtLogin | Self::Marks | Self::MarkAll { .. } => Ask::Read(Unread {}.into()),
-            Self::People(reading) => Ask::read(People { after: reading.after }),
+            Self::People(reading) => Ask::read(People::after(reading.after)),
             Self::Preferences => Ask::read(Preferences {}),
             Self::Marker(place, upto) => Ask::Read(marker(place, *upto).into()),
             Self::Page(reading) => Ask::Read(reading.query.clone().into()),

@@ -38,7 +38,10 @@ pub struct ChannelInfo {
     pub posters: Vec<String>,
     /// Its members, by id: in the order in which their names entered the log.
     pub users: Vec<String>,
-    /// The number of all its members, if the request had a `limit`.
+    /// The number of all its members, if the request had a `limit`, a `member` or a `count`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub members: Option<u64>,
+    /// How many were left out for `skip`. If it is missing, the servidor has ignored that key, and `count` too.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub skipped: Option<usize>,
 }

@@ -47,7 +47,7 @@ pub use super::calls::CallSummary;
 pub use super::calls::reads::calls::{CallInfo, CallList};
 pub use super::calls::reads::join_call::CallAdmission;
 pub use super::channels::reads::channels::ChannelNames;
-pub use super::channels::reads::directory::{ChannelDirectory, ChannelEntry};
+pub use super::channels::reads::directory::{ChannelDirectory, ChannelEntry, Membership};
 pub use super::channels::reads::find_channels::{ChannelKind, FoundChannels};
 pub use super::consequences::{AuditAction, AuditSource};
 pub use super::files::reads::custom_emoji::{EmojiInfo, EmojiPage};

@@ -81,7 +81,7 @@ fn asked() -> Vec<(String, Request)> {
     let reads = [
         ("users", Body::read(Users {})),
         ("channels", Body::read(Channels {})),
-        ("about", Body::read(About { channel: name("geral").into(), limit: None })),
+        ("about", Body::read(About::of(name("geral")))),
         ("history", history(geral(), PageRange::Newest, 50)),
         ("history-after", history(geral(), PageRange::After(7), 1)),
         ("history-before", history(Conversation::With(name("bia")), PageRange::Before(9), 200)),

@@ -1,7 +1,8 @@
 use papo_protocol::Refusal;
 use papo_protocol::log::Index;
-use papo_protocol::query::{ChannelDirectory, ChannelEntry, Directory, QueryReply};
+use papo_protocol::query::{ChannelDirectory, ChannelEntry, Directory, Membership, QueryReply};
 
+use crate::name_search::part_of;
 use crate::query::{Asker, Plan, QueryRule};
 use crate::{ChatState, channels};
 
@@ -11,11 +12,37 @@ const SUBJECT_BYTES: usize = 200;
 impl QueryRule for Directory {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, user) = (asker.chat, asker.user()?);
-        let channels =
-            chat.channels.readable_by(Some(user)).map(|id| channel_seen_by(chat, user, id)).collect();
-        let abandoned = abandoned_channels(chat, user);
-        Ok(Plan::Reply(QueryReply::Directory(Box::new(ChannelDirectory { channels, abandoned }))))
+        let is_wanted = |id: &Index| {
+            let kind = || Membership::of(!chat.channels.may_read(None, *id), chat.channels.is_group(*id));
+            chat.channels.may_read(Some(user), *id)
+                && !(self.active && chat.channels.is_archived(*id))
+                && (self.kinds.is_empty() || self.kinds.contains(&kind()))
+        };
+        let (listed, skipped) =
+            part_of(candidates(self, chat, user).filter(is_wanted), self.skip, self.count);
+        let channels = listed.map(|id| channel_seen_by(chat, user, id)).collect();
+        let is_plain = self.member.is_none() && self.kinds.is_empty() && self.skip.unwrap_or(0) == 0;
+        let abandoned = if is_plain { abandoned_channels(chat, user) } else { Vec::new() };
+        Ok(Plan::Reply(QueryReply::Directory(Box::new(ChannelDirectory { channels, abandoned, skipped }))))
     }
+}
+
+/// Goes through all channels only if one that nobody in question has joined can be wanted.
+fn candidates<'a>(
+    query: &Directory,
+    chat: &'a ChatState,
+    user: Index,
+) -> Box<dyn Iterator<Item = Index> + 'a> {
+    let wants_public = query.kinds.is_empty() || query.kinds.contains(&Membership::Public);
+    let member = match &query.member {
+        Some(name) => chat.accounts.named_user(name).ok(),
+        None if wants_public && !chat.channels.is_guest(user) => {
+            return Box::new(chat.channels.names.listed());
+        }
+        None => Some(user),
+    };
+    let joined = member.into_iter().flat_map(|member| chat.channels.channels_of(member));
+    Box::new(joined.filter(|id| chat.channels.names.is_listed(*id)))
 }
 
 pub(super) fn channel_seen_by(chat: &ChatState, user: Index, id: Index) -> ChannelEntry {

@@ -2,6 +2,7 @@ use papo_protocol::log::{Index, Name, NameKind};
 use papo_protocol::query::{About, Limit, QueryReply};
 use papo_protocol::{ChannelInfo, ConversationId, Refusal};
 
+use crate::name_search::part_of;
 use crate::query::{Asker, Plan, QueryRule};
 use crate::{ChatState, channels};
 
@@ -11,9 +12,19 @@ impl QueryRule for About {
         let ConversationId::Channel(channel) = asker.conversation(Some(&self.channel), None)? else {
             return Err(Refusal::NoSuchChannel);
         };
-        let about = describe_channel(chat, asker.user, channel, self.limit.map_or(usize::MAX, Limit::get));
-        let members = self.limit.map(|_| chat.channels.memberships.count(channel) as u64);
-        Ok(Plan::Reply(QueryReply::About(Box::new(ChannelInfo { members, ..about }))))
+        let count = chat.channels.memberships.count(channel);
+        let candidates: Box<dyn Iterator<Item = Index>> = match &self.member {
+            Some(name) => {
+                let named = chat.accounts.named_user(name).ok();
+                Box::new(named.filter(|user| chat.channels.is_member(*user, channel)).into_iter())
+            }
+            None => Box::new(chat.channels.members(channel)),
+        };
+        let most = self.limit.map(Limit::get).into_iter().chain(self.count).min();
+        let (listed, skipped) = part_of(candidates, self.skip, most);
+        let members = (most.is_some() || self.member.is_some()).then_some(count as u64);
+        let about = describe_channel(chat, asker.user, channel, listed);
+        Ok(Plan::Reply(QueryReply::About(Box::new(ChannelInfo { members, skipped, ..about }))))
     }
 }
 
@@ -22,16 +33,15 @@ pub fn channel_info(chat: &ChatState, user: Option<&Name>, channel: &Name) -> Op
     let user = user.and_then(|user| channels::id_of(chat, NameKind::User, user));
     let channel =
         chat.channels.names.find(channel).filter(|channel| chat.channels.may_read(user, *channel))?;
-    Some(describe_channel(chat, user, channel, usize::MAX))
+    Some(describe_channel(chat, user, channel, chat.channels.members(channel)))
 }
 
 fn describe_channel(
     chat: &ChatState,
     user: Option<Index>,
     channel: Index,
-    most_members: usize,
+    members: impl Iterator<Item = Index>,
 ) -> ChannelInfo {
-    let members = chat.channels.members(channel).take(most_members);
     let access = chat.channels.access.get(&channel);
     let name = |other| {
         let is_shown = chat.accounts.user_names().has(other)
@@ -52,5 +62,6 @@ fn describe_channel(
         private: access.is_some_and(|access| access.is_private),
         users: members.map(|member| chat.accounts.user_names().display(member).to_owned()).collect(),
         members: None,
+        skipped: None,
     }
 }

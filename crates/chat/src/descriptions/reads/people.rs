@@ -42,7 +42,12 @@ pub(crate) fn person_seen_by(asker: &Asker<'_>, user: Index) -> Person {
 
 impl QueryRule for People {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
-        let ids = channels::visible_users(asker.chat, asker.user, self.after.unwrap_or(0), PAGE + 1);
+        let ids = match &self.only {
+            Some(name) => {
+                Vec::from_iter(asker.chat.accounts.named_user(name).ok().filter(|user| asker.may_see(*user)))
+            }
+            None => channels::visible_users(asker.chat, asker.user, self.after.unwrap_or(0), PAGE + 1),
+        };
         let people = ids.iter().take(PAGE).map(|user| person_seen_by(&asker, *user)).collect();
         let next = (ids.len() > PAGE).then(|| ids[PAGE - 1]);
         Ok(Plan::Reply(QueryReply::People(Box::new(PeoplePage { people, next }))))

@@ -275,3 +275,60 @@ fn a_list_that_has_no_room_is_only_named() {
     assert_eq!(lists["scheduled"]["reply"], Value::Null);
     assert_eq!(reply_in(&lists["team"])["has_admin"], true);
 }
+
+#[test]
+fn members_come_in_parts_or_singly() {
+    let mut chat = team();
+    for (mut keys, users, skipped) in [
+        (json!({"count": 0}), json!([]), json!(null)),
+        (json!({"skip": 1, "count": 1}), json!(["bia"]), json!(1)),
+        (json!({"skip": usize::MAX, "count": 1}), json!([]), json!(3)),
+        (json!({"member": "CAIO"}), json!(["caio"]), json!(null)),
+        (json!({"member": "dora"}), json!([]), json!(null)),
+        (json!({"member": "ninguem"}), json!([]), json!(null)),
+    ] {
+        keys["channel"] = "geral".into();
+        let about = own(&mut chat, "about", keys.clone());
+        assert_eq!(
+            [&about["users"], &about["skipped"], &about["members"]],
+            [&users, &skipped, &json!(3)],
+            "{keys}"
+        );
+    }
+}
+
+#[test]
+fn a_part_of_the_directory_has_only_what_the_asker_may_see() {
+    let mut chat = company(&[]);
+    for channel in ["praca", "antigo"] {
+        chat.must("ana", "channel", json!({"channel": channel}));
+        chat.must("bia", "join", json!({"channel": channel}));
+    }
+    chat.must("ana", "archive", json!({"channel": "antigo"}));
+    chat.must("eva", "guest", json!({"user": "caio"}));
+    for (asker, keys, expected) in [
+        ("bia", json!({"skip": 1, "count": 2}), "cofre praca"),
+        ("dora", json!({"skip": 1, "count": 2}), "praca antigo"),
+        ("bia", json!({"kinds": ["public"], "active": true}), "geral praca"),
+        ("bia", json!({"kinds": ["private", "group"]}), "cofre"),
+        ("dora", json!({"kinds": ["private"]}), ""),
+        ("ana", json!({"member": "bia"}), "geral cofre praca antigo"),
+        ("dora", json!({"member": "bia"}), "geral praca antigo"),
+        ("caio", json!({"member": "bia"}), "geral"),
+        ("bia", json!({"member": "ninguem"}), ""),
+    ] {
+        let listed = chat.ask(asker, "directory", keys.clone()).expect("they may ask");
+        assert_eq!(names(&listed["channels"], "channel").join(" "), expected, "{asker} {keys}");
+    }
+    assert_eq!(chat.ask("dora", "directory", json!({"skip": 9})).expect("she may ask")["skipped"], 3);
+}
+
+#[test]
+fn one_person_is_described_only_to_those_who_see_them() {
+    let mut chat = company(&[]);
+    chat.must("eva", "guest", json!({"user": "caio"}));
+    for (asker, only, expected) in [("bia", "DORA", "dora"), ("caio", "dora", ""), ("bia", "ninguem", "")] {
+        let page = chat.ask(asker, "people", json!({"only": only})).expect("they may ask");
+        assert_eq!(names(&page["people"], "user").join(" "), expected, "{asker} {only}");
+    }
+}

@@ -138,7 +138,7 @@ fn people_see_a_renamed_channel_by_its_title_and_scripts_by_its_first_name() {
             title: Some("praça".to_owned()),
             ..Default::default()
         };
-        harness.learn(ChannelDirectory { channels: vec![entry], abandoned: Vec::new() });
+        harness.learn(ChannelDirectory { channels: vec![entry], abandoned: Vec::new(), skipped: None });
         lines.extend(harness.lines());
         harness.deliver(21, "bia", RenameChannel::new("geral".into(), "feira".into()));
         harness.say(22, "bia", "geral", "nova");
@@ -163,6 +163,7 @@ fn a_group_is_entered_and_named_by_its_people() {
     let users = ["ana", "bia", "caio"].map(str::to_owned).into();
     harness.learn(ChannelDirectory {
         abandoned: Vec::new(),
+        skipped: None,
         channels: vec![ChannelEntry { channel, group: true, users, ..Default::default() }],
     });
     assert_eq!(harness.controller.prompt(), "ana@bia,caio> ");

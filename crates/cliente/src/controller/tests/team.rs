@@ -119,6 +119,7 @@ fn the_first_screen_says_where_to_go() {
         harness.learn(ChannelDirectory {
             channels: exists.then_some(geral).into_iter().collect(),
             abandoned: Vec::new(),
+            skipped: None,
         });
         harness.tell(Event::CaughtUp { upto: 9, missed: 0 });
         (0..2).for_each(|_| harness.wait(1));

@@ -56,7 +56,7 @@ const READS: [(&str, Paging, &str); 8] = [
     ),
     (
         "directory",
-        Paging::Whole("channels"),
+        Paging::Channels,
         "Lists the channels and groups that the user may see, with their subjects, and says which the user has joined. \
          If the result has `next`, ask again with it as `after`.",
     ),
@@ -111,7 +111,8 @@ pub(super) fn find(name: &str) -> Option<&'static Read> {
 fn input_schema(service: Service, paging: Paging) -> JsonObject {
     let mut schema = schema::request(service);
     search_order::describe(service, &mut schema);
-    if let Paging::Whole(_) = paging {
+    let is_list = matches!(paging, Paging::Whole(_) | Paging::Channels);
+    if is_list {
         schema["properties"]["after"] =
             json!({ "type": "integer", "minimum": 0, "description": "The `next` of the page before." });
     }
@@ -120,9 +121,11 @@ fn input_schema(service: Service, paging: Paging) -> JsonObject {
     if let Some(Value::Object(keys)) = schema.get_mut("properties") {
         // An assistant has no writes of its own to wait for.
         keys.remove("seen");
-        if let Paging::Whole(_) = paging {
-            // The gateway divides the whole list into pages.
-            keys.remove("limit");
+        // It would get a page of one person, in which `after` counts wrongly.
+        keys.remove("only");
+        if is_list {
+            // The gateway divides the list into pages.
+            keys.retain(|key, _| ["channel", "after"].contains(&key.as_str()));
         }
         keys.values_mut().for_each(simplify);
     }

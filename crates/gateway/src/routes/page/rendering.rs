@@ -136,7 +136,11 @@ mod tests {
     fn long_lists_have_the_keys_of_any_other_answer() {
         let person = Person { user: "Zé \"1\"".to_owned(), ..Person::default() };
         let people = PeoplePage { people: vec![person], next: Some(3) };
-        let channels = ChannelDirectory { channels: vec![ChannelEntry::default()], abandoned: Vec::new() };
+        let channels = ChannelDirectory {
+            channels: vec![ChannelEntry::default()],
+            abandoned: Vec::new(),
+            skipped: None,
+        };
         let counts = UnreadCounts { conversations: vec![UnreadConversation::default()], reminders: vec![5] };
         let answers = [
             ("people", Answer::Read(QueryReply::People(Box::new(people)))),

@@ -7,7 +7,7 @@ use papo_client::operation::{
     DeleteAccount, DirectoryStatus, Provision, SetDirectoryEntry, SetDirectoryStatus, SetEmail, SetTwin,
 };
 use papo_client::query::{
-    AccountInfo, AccountPage, Accounts, DirectoryMatch, Limit, MatchDirectory, PAGE_ITEMS, QueryReply,
+    AccountInfo, AccountPage, Accounts, DirectoryMatch, FindPeople, Limit, MatchDirectory, QueryReply,
 };
 use papo_client::{Answer, Failure, Reason, Refusal};
 use papo_protocol::log::NameKind;
@@ -213,15 +213,18 @@ impl<'a> Directory<'a> {
     }
 
     async fn has_admin_besides(&self, account: &AccountInfo) -> Result<bool, Error> {
-        let mut query = Accounts { limit: Limit::new(PAGE_ITEMS), ..Accounts::default() };
+        let mut query = FindPeople { admins: true, ..FindPeople::default() };
         loop {
-            let accounts = self.read(query.clone()).await?.accounts;
-            let is_found =
-                accounts.iter().any(|other| other.admin && !other.unclaimed && other.id != account.id);
-            if is_found || accounts.is_empty() {
+            let Answer::Read(QueryReply::FindPeople(found)) =
+                self.send(Request::new(Body::read(query.clone()))).await?
+            else {
+                return Err(failure(Reason::Unavailable));
+            };
+            let is_found = found.people.iter().any(|other| !other.unclaimed && other.user != account.user);
+            if is_found || found.people.is_empty() {
                 return Ok(is_found);
             }
-            query.offset += accounts.len();
+            query.offset += found.people.len();
         }
     }
 

@@ -55,7 +55,7 @@ pub(super) async fn addresses_of(
     }
     let some = || links.iter().map(|(_, link)| link).take(Lookup::MAX_TARGETS);
     let known = caller.ask(by_ids(some().map(|link| &link.conversation[1..]))).await?.ids;
-    let names = Names { has_slack_ids: true, known };
+    let names = Names::new(true, known);
     let times = some().filter_map(|link| Some(Timestamp::from_micros(link.micros?).link())).collect();
     let found = caller.ask(Lookup { links: times, ..Lookup::default() }).await?.messages;
     let addresses = links

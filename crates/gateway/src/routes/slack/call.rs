@@ -172,7 +172,7 @@ impl Caller {
 
     /// Returns a translator that knows no ids yet.
     pub(super) fn names(&self) -> Names {
-        Names { has_slack_ids: self.has_slack_ids, ..Names::default() }
+        Names::new(self.has_slack_ids, LastingIds::default())
     }
 
     /// The address of a path of this gateway.
@@ -210,9 +210,14 @@ impl Caller {
         }
     }
 
-    /// Describes a channel, with all its members.
+    /// Describes a channel, without asking for its members.
     pub(super) async fn about(&self, channel: impl Into<NameRef>) -> Result<ChannelInfo, Refused> {
-        self.ask(About { channel: channel.into(), limit: None }).await
+        self.ask(About { count: Some(0), ..About::of(channel) }).await
+    }
+
+    pub(super) async fn is_member(&self, channel: impl Into<NameRef>, user: &str) -> Result<bool, Refused> {
+        let about = self.ask(About { member: Some(user.into()), ..About::of(channel) }).await?;
+        Ok(about.users.iter().any(|member| member == user))
     }
 
     /// The ids of the team and of the token's account.

@@ -84,14 +84,9 @@ pub(super) async fn unarchive(call: &Call<'_>) -> Result<Value, Error> {
     Err(Error::new("not_archived", "The channel is not archived.", "O canal não está arquivado."))
 }
 
-async fn is_member(call: &Call<'_>, place: &Place, user: &str) -> Result<bool, Error> {
-    let about = call.about(place.name()).await?;
-    Ok(about.users.iter().any(|member| member == user))
-}
-
 pub(super) async fn join(call: &Call<'_>) -> Result<Value, Error> {
     let place = channel(call).await?;
-    let is_repeat = call.has_slack_ids && is_member(call, &place, place.names.own()).await?;
+    let is_repeat = call.has_slack_ids && call.is_member(place.name(), place.names.own()).await?;
     call.write(Join { channel: place.name() }.into(), 0).await?;
     let mut answer = describe(call, &place).await?;
     if is_repeat {
@@ -103,7 +98,7 @@ pub(super) async fn join(call: &Call<'_>) -> Result<Value, Error> {
 
 pub(super) async fn leave(call: &Call<'_>) -> Result<Value, Error> {
     let place = channel(call).await?;
-    let was_member = is_member(call, &place, &call.own_name().await?).await?;
+    let was_member = call.is_member(place.name(), &call.own_name().await?).await?;
     call.write(Leave { channel: place.name() }.into(), 0)
         .await
         .map_err(Error::naming(Refusal::LastInChannel, "last_member"))?;
@@ -149,7 +144,7 @@ pub(super) async fn kick(call: &Call<'_>) -> Result<Value, Error> {
     let (person, _) = find_person(call, call.arguments.require("user")?).await?;
     let denial = if person.user == call.own_name().await? { "cant_kick_self" } else { "restricted_action" };
     // `remove` would also ban somebody who has never joined.
-    if !is_member(call, &place, &person.user).await? {
+    if !call.is_member(place.name(), &person.user).await? {
         return Err(Error::new(
             "not_in_channel",
             "That person is not in the channel.",

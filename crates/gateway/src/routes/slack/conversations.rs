@@ -1,6 +1,11 @@
 //! `conversations.list`, `.info`, `.members`, `.open` and `.mark`, and `users.conversations`.
 
-use papo_client::query::{Authorship, ChannelDescription, ChannelEntry, Directory, MarkRead, Unread};
+use std::collections::BTreeSet;
+
+use papo_client::query::{
+    About, Authorship, ChannelDescription, ChannelDirectory, ChannelEntry, Directory, MarkRead, Membership,
+    Person, Unread,
+};
 use papo_protocol::log::{Name, NameKind};
 use papo_protocol::operation::CreateGroup;
 use serde_json::{Value, json};
@@ -16,71 +21,118 @@ use super::{messages, typed};
 const PAGE: usize = 100;
 
 const TYPES: [&str; 4] = ["public_channel", "private_channel", "mpim", "im"];
+/// What the first three of them are here.
+const KINDS: [Membership; 3] = [Membership::Public, Membership::Private, Membership::Group];
 
 enum Listed {
     Channel(ChannelEntry),
     Person(String),
 }
 
-/// Cuts the page that the call asks for out of a list. Also returns the cursor of the next one.
-fn page<T>(call: &Call<'_>, all: Vec<T>) -> Result<(Vec<T>, Option<usize>), Error> {
-    let first: usize = call.arguments.cursor()?.unwrap_or(0);
-    let limit = call.arguments.limit(PAGE)?;
-    let next = Some(first.saturating_add(limit)).filter(|next| *next < all.len());
-    Ok((all.into_iter().skip(first).take(limit).collect(), next))
+/// The part of a list that a call asks for. A cursor is the number of items before it.
+#[derive(Clone, Copy)]
+struct Page {
+    first: usize,
+    limit: usize,
+}
+
+impl Page {
+    fn of(call: &Call<'_>) -> Result<Self, Error> {
+        Ok(Self { first: call.arguments.cursor()?.unwrap_or(0), limit: call.arguments.limit(PAGE)? })
+    }
+
+    /// How many items to ask the chat for. One more shows whether a page follows.
+    const fn count(self) -> usize {
+        self.limit + 1
+    }
+
+    /// Cuts the page out of a list, whose first items the chat may have skipped already. Also returns the cursor of the next one.
+    fn cut<T>(self, list: Vec<T>, skipped: Option<usize>) -> (Vec<T>, Option<usize>) {
+        let mut rest = list.into_iter().skip(self.first.saturating_sub(skipped.unwrap_or(0)));
+        let items = rest.by_ref().take(self.limit).collect();
+        (items, rest.next().map(|_| self.first.saturating_add(self.limit)))
+    }
 }
 
 pub(super) async fn list(call: &Call<'_>) -> Result<Value, Error> {
-    let (listed, next) = page(call, all_wanted(call).await?)?;
-    Ok(with_cursor(json!({ "channels": show(call, call.names(), &listed).await? }), next))
+    list_of(call, Whose::All).await
 }
 
-/// The pages of another person may be short, because each channel costs a request.
 pub(super) async fn of_user(call: &Call<'_>) -> Result<Value, Error> {
-    let mut other = None;
-    if let Some(given) = call.arguments.get("user") {
-        let (person, names) = find_person(call, given).await?;
-        other = Some(person.user).filter(|user| user != names.own());
+    let Some(given) = call.arguments.get("user") else {
+        return list_of(call, Whose::Own(&call.own_name().await?)).await;
+    };
+    let (Person { user, .. }, names) = find_person(call, given).await?;
+    list_of(call, if user == names.own() { Whose::Own(&user) } else { Whose::Other(&user) }).await
+}
+
+/// Whose conversations are listed, of those that the program may see.
+#[derive(Clone, Copy)]
+enum Whose<'a> {
+    All,
+    Own(&'a str),
+    Other(&'a str),
+}
+
+/// Channels and groups come first, and then the private conversations of two.
+async fn list_of(call: &Call<'_>, whose: Whose<'_>) -> Result<Value, Error> {
+    let types = call.arguments.get("types").unwrap_or("public_channel");
+    if call.has_slack_ids && types.split_terminator(',').any(|kind| !TYPES.contains(&kind.trim())) {
+        return Err(Error::bad_argument("types").named("invalid_types"));
     }
-    let mut all = all_wanted(call).await?;
-    all.retain(|item| match item {
-        Listed::Channel(entry) => entry.joined || other.is_some(),
-        Listed::Person(name) => other.as_ref().is_none_or(|other| other == name),
-    });
-    let (candidates, next) = page(call, all)?;
+    let is_wanted = |kind: &str| types.split(',').any(|wanted| wanted.trim() == kind);
+    let kinds = TYPES.into_iter().zip(KINDS).filter_map(|(name, kind)| is_wanted(name).then_some(kind));
+    let page = Page::of(call)?;
+    let ChannelDirectory { channels, skipped, .. } = channels(call, whose, kinds.collect(), page).await?;
+    let is_full = skipped.is_some() && channels.len() > page.limit;
+    let mut all: Vec<_> = channels.into_iter().map(Listed::Channel).collect();
+    if is_wanted("im") && !is_full {
+        let counts = call.ask(Unread {}).await?;
+        let partners = counts.conversations.into_iter().filter_map(|conversation| conversation.with);
+        let is_listed = |name: &String| match whose {
+            Whose::Other(other) => name == other,
+            Whose::All | Whose::Own(_) => Name::id_in_handle(name).is_none(),
+        };
+        all.extend(partners.filter(is_listed).map(Listed::Person));
+    }
+    let (candidates, next) = page.cut(all, skipped);
     let mut listed = Vec::new();
     for item in candidates {
-        if let (Listed::Channel(entry), Some(other)) = (&item, &other) {
-            let about = call.about(entry.channel.as_str()).await?;
-            if !about.users.contains(other) {
-                continue;
-            }
+        // The chat has ignored `member` too, so this page may be short.
+        if let (Listed::Channel(entry), Whose::Other(other), None) = (&item, whose, skipped)
+            && !call.is_member(entry.channel.as_str(), other).await?
+        {
+            continue;
         }
         listed.push(item);
     }
     Ok(with_cursor(json!({ "channels": show(call, call.names(), &listed).await? }), next))
 }
 
-async fn all_wanted(call: &Call<'_>) -> Result<Vec<Listed>, Error> {
-    let types = call.arguments.get("types").unwrap_or("public_channel");
-    if call.has_slack_ids && types.split_terminator(',').any(|kind| !TYPES.contains(&kind.trim())) {
-        return Err(Error::bad_argument("types").named("invalid_types"));
+async fn channels(
+    call: &Call<'_>,
+    whose: Whose<'_>,
+    kinds: BTreeSet<Membership>,
+    page: Page,
+) -> Result<ChannelDirectory, Error> {
+    if kinds.is_empty() {
+        return Ok(ChannelDirectory::default());
     }
-    let is_wanted = |kind: &str| types.split(',').any(|wanted| wanted.trim() == kind);
-    let mut directory = call.ask(Directory {}).await?;
-    directory.channels.retain(|channel| !channel.archived || !call.arguments.is_set("exclude_archived"));
-    directory.channels.retain(|channel| match (channel.group, channel.private) {
-        (true, _) => is_wanted("mpim"),
-        (false, true) => is_wanted("private_channel"),
-        (false, false) => is_wanted("public_channel"),
+    let member = match whose {
+        Whose::All => None,
+        Whose::Own(name) | Whose::Other(name) => Some(name.into()),
+    };
+    let active = call.arguments.is_set("exclude_archived");
+    let query =
+        Directory { member, kinds: kinds.clone(), active, skip: Some(page.first), count: Some(page.count()) };
+    let mut directory = call.ask(query).await?;
+    // A servidor of release 0.5.0 lists all.
+    directory.channels.retain(|entry| {
+        kinds.contains(&Membership::of(entry.private, entry.group))
+            && !(active && entry.archived)
+            && (entry.joined || !matches!(whose, Whose::Own(_)))
     });
-    let mut all: Vec<_> = directory.channels.into_iter().map(Listed::Channel).collect();
-    if is_wanted("im") {
-        let counts = call.ask(Unread {}).await?;
-        let partners = counts.conversations.into_iter().filter_map(|conversation| conversation.with);
-        all.extend(partners.filter(|name| Name::id_in_handle(name).is_none()).map(Listed::Person));
-    }
-    Ok(all)
+    Ok(directory)
 }
 
 async fn show(caller: &Caller, mut names: Names, listed: &[Listed]) -> Result<Value, Error> {
@@ -150,11 +202,16 @@ pub(super) async fn open(call: &Call<'_>) -> Result<Value, Error> {
 
 pub(super) async fn members(call: &Call<'_>) -> Result<Value, Error> {
     let place = call.place().await?;
-    let all = match place.conversation() {
-        Conversation::Channel(name) => call.about(name).await?.users,
-        Conversation::Person(name) => vec![call.own_name().await?, name.to_owned()],
+    let page = Page::of(call)?;
+    let (members, next) = match place.conversation() {
+        Conversation::Channel(name) => {
+            let about = call
+                .ask(About { skip: Some(page.first), count: Some(page.count()), ..About::of(name) })
+                .await?;
+            page.cut(about.users, about.skipped)
+        }
+        Conversation::Person(name) => page.cut(vec![call.own_name().await?, name.to_owned()], None),
     };
-    let (members, next) = page(call, all)?;
     let mut names = place.names;
     names.add(call, NameKind::User, members.clone()).await?;
     let members: Vec<_> = members.iter().map(|name| names.user(name)).collect();
@@ -166,10 +223,10 @@ pub(super) async fn describe(call: &Caller, place: &Place) -> Result<Value, Erro
         return Ok(json!({ "channel": private_conversation(name, &place.names) }));
     }
     let own = call.own_name().await?;
-    let about = call.about(place.name()).await?;
+    let about = call.ask(About { member: Some(own.as_str().into()), ..About::of(place.name()) }).await?;
     let entry = ChannelEntry {
         joined: about.users.contains(&own),
-        members: about.users.len() as u64,
+        members: about.members.unwrap_or(about.users.len() as u64),
         channel: about.channel,
         title: about.title,
         subject: about.subject,

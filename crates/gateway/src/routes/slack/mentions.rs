@@ -72,10 +72,7 @@ async fn is_known_to(caller: &Caller, channel: &ChannelId, readers: Option<&str>
     let Some(readers) = readers.filter(|_| channel.private) else { return Ok(!channel.private) };
     match Place::find(caller, readers).await?.conversation() {
         Conversation::Channel(name) => Ok(name == channel.channel),
-        Conversation::Person(name) => {
-            let about = caller.about(channel.channel.as_str()).await?;
-            Ok(about.users.iter().any(|member| member == name))
-        }
+        Conversation::Person(name) => Ok(caller.is_member(channel.channel.as_str(), name).await?),
     }
 }
 

@@ -1,6 +1,8 @@
 //! The ids by which a program knows people and conversations: Slack's shapes if its token has a prefix, and otherwise names.
 
-use papo_client::query::{ChannelId, FindIds, FoundIds, LastingIds, PAGE_ITEMS, Person};
+use std::collections::HashMap;
+
+use papo_client::query::{ChannelId, FindIds, FoundIds, LastingIds, PAGE_ITEMS, Person, UserId};
 use papo_client::{Failure, Refusal};
 use papo_protocol::log::{NameKind, NameRef};
 use papo_protocol::wire::names;
@@ -27,9 +29,27 @@ pub(super) fn split_id(id: &str) -> Option<(char, &str)> {
 pub(super) struct Names {
     pub(super) has_slack_ids: bool,
     pub(super) known: LastingIds,
+    /// The ids of the known accounts by their names. One answer can name everybody.
+    accounts: HashMap<String, String>,
 }
 
 impl Names {
+    pub(super) fn new(has_slack_ids: bool, mut known: LastingIds) -> Self {
+        let users = std::mem::take(&mut known.users);
+        let mut names = Self { has_slack_ids, known, accounts: HashMap::new() };
+        names.learn(users);
+        names
+    }
+
+    fn learn(&mut self, users: Vec<UserId>) {
+        for user in users {
+            if !self.accounts.contains_key(&user.user) {
+                self.accounts.insert(user.user.clone(), user.id.clone());
+                self.known.users.push(user);
+            }
+        }
+    }
+
     /// Asks for more ids, if the program needs them.
     pub(super) async fn add(
         &mut self,
@@ -45,7 +65,7 @@ impl Names {
         for some in in_requests(&wanted) {
             let found = caller.ask(by_names(kind, some)).await?.ids;
             self.known.team = found.team;
-            self.known.users.extend(found.users);
+            self.learn(found.users);
             self.known.handles.extend(found.handles);
             self.known.channels.extend(found.channels);
         }
@@ -56,8 +76,7 @@ impl Names {
         if !self.has_slack_ids {
             return name.to_owned();
         }
-        let known = self.known.users.iter().find(|known| known.user == name);
-        format!("{letter}{}", known.map_or(NOBODY, |known| &known.id))
+        format!("{letter}{}", self.accounts.get(name).map_or(NOBODY, String::as_str))
     }
 
     pub(super) fn user(&self, name: &str) -> String {
@@ -133,7 +152,7 @@ impl Place {
         };
         let plain =
             conversation.ok_or_else(|| Failure::new(None, Refusal::NoSuchChannel.into()))?.to_string();
-        Ok(Self { plain, names: Names { has_slack_ids: true, known } })
+        Ok(Self { plain, names: Names::new(true, known) })
     }
 
     pub(super) fn conversation(&self) -> Conversation<'_> {
@@ -193,7 +212,7 @@ pub(super) async fn find_people(caller: &Caller, users: &[String]) -> Result<(Ve
         people.extend(
             found.people.into_iter().filter(|person| some.iter().any(|name| name.display() == person.user)),
         );
-        names.known.users.extend(found.ids.users);
+        names.learn(found.ids.users);
     }
     Ok((people, names))
 }
@@ -219,5 +238,5 @@ pub(super) async fn find_person(caller: &Caller, given: &str) -> Result<(Person,
     let name = account_in(&known, given, has_slack_ids);
     let person = people.into_iter().find(|person| name == Some(&person.user));
     let missing = || Error::from(Failure::new(None, Refusal::NoSuchUser.into())).named("user_not_found");
-    Ok((person.ok_or_else(missing)?, Names { has_slack_ids, known }))
+    Ok((person.ok_or_else(missing)?, Names::new(has_slack_ids, known)))
 }

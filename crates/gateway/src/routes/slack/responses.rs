@@ -66,7 +66,7 @@ pub(in crate::routes) struct ResponseTicket {
 impl ResponseTicket {
     pub(in crate::routes) fn new(token: &str, has_slack_ids: bool, item: &BotItem) -> Self {
         let event = &item.event;
-        let names = Names { has_slack_ids: true, known: (*item.ids).clone() };
+        let names = Names::new(true, (*item.ids).clone());
         let kind = event.interaction.as_ref().map(|details| details.kind);
         // The message of a shortcut is not the bot's to replace.
         let pressed = event.about.as_ref().filter(|_| kind != Some(InteractionKind::Shortcut));

@@ -168,10 +168,10 @@ async fn names_for(call: &Call<'_>, messages: &[ScheduledMessage]) -> Result<Nam
     let linked = texts().filter_map(|text| contain_panic("markdown", || papo_slack::channel_names(text)));
     channels.extend(linked.flatten().take(MAX_NAMES));
     // A plain token needs no ids, but they show which names exist.
-    let mut names = Names { has_slack_ids: true, known: call.own_ids().await? };
+    let mut names = Names::new(true, call.own_ids().await?);
     names.add(call, NameKind::User, users).await?;
     names.add(call, NameKind::Channel, channels).await?;
-    Ok(Names { known: names.known, ..call.names() })
+    Ok(Names::new(call.has_slack_ids, names.known))
 }
 
 fn possible_mentions(text: &str) -> BTreeSet<String> {

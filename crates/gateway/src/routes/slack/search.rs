@@ -104,7 +104,7 @@ async fn find(call: &Call<'_>, query: &str) -> Result<(Vec<Index>, Option<&'stat
 async fn show(call: &Call<'_>, hits: &[Index]) -> Result<Vec<Value>, Error> {
     let found = reading::look_up(call, hits).await?;
     // A plain token needs no ids, but they come with the present names and the kinds of the channels.
-    let mut names = Names { has_slack_ids: true, ..Names::default() };
+    let mut names = Names::new(true, Default::default());
     names.add(call, NameKind::Channel, found.iter().filter_map(|hit| hit.channel.clone()).collect()).await?;
     names.has_slack_ids = call.has_slack_ids;
     names.add(call, NameKind::User, found.iter().filter_map(|hit| hit.with.clone()).collect()).await?;

@@ -61,7 +61,7 @@ mod tests {
     #[test]
     fn a_subject_has_ids_only_for_whole_names() {
         let known = json!({ "team": "0", "channels": [], "users": [{ "user": "zé", "id": "1" }], "handles": [{ "user": "sre", "id": "2" }] });
-        let names = Names { has_slack_ids: true, known: serde_json::from_value(known).expect("ids") };
+        let names = Names::new(true, serde_json::from_value(known).expect("ids"));
         assert_eq!(
             subject("🌮 @Zé. @sre a@zé a.org/@zé @zéca @", &names),
             ":taco: <@U1>. <!subteam^S2|@sre> a@zé a.org/@zé @zéca @"

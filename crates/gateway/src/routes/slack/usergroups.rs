@@ -1,6 +1,6 @@
 //! `usergroups.list` and `usergroups.users.list`. A user group is a handle, and its users are the members of the handle's channel.
 
-use papo_client::query::{HandleInfo, ListHandles};
+use papo_client::query::{About, HandleInfo, ListHandles};
 use papo_protocol::log::NameKind;
 use serde_json::{Value, json};
 
@@ -68,7 +68,7 @@ pub(super) async fn users(call: &Call<'_>) -> Result<Value, Error> {
 }
 
 async fn active_members(call: &Call<'_>, channel: &str) -> Result<Vec<String>, Error> {
-    let about = call.about(channel).await?;
+    let about = call.ask(About::of(channel)).await?;
     let (people, names) = find_people(call, &about.users).await?;
     // Slack's groups have no bots, and a bot must join a private channel to read its members.
     let active = people.iter().filter(|person| !person.removed && !person.bot);

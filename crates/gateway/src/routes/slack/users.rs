@@ -134,7 +134,7 @@ pub(super) async fn list(call: &Call<'_>) -> Result<Value, Error> {
     let limit = call.arguments.limit(PAGE)?;
     let mut members = Vec::new();
     while let Some((after, skipped)) = next.filter(|_| members.len() < limit) {
-        let page = call.ask(People { after: Some(after) }).await?;
+        let page = call.ask(People::after(Some(after))).await?;
         let people: Vec<_> = page.people.iter().skip(skipped).take(limit - members.len()).cloned().collect();
         let mut names = call.names();
         names.add(call, NameKind::User, people.iter().map(|person| person.user.clone()).collect()).await?;

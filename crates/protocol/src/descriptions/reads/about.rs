@@ -12,6 +12,22 @@ pub struct About {
     /// The most members to list; `find_people` finds the others. Without it, `about` lists all, and `short_about` 50.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub limit: Option<Limit>,
+    /// Lists only this account, if it is a member.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub member: Option<NameRef>,
+    /// How many members to leave out at the beginning.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub skip: Option<usize>,
+    /// The most members to list after those. Unlike `limit`, it may have any size.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub count: Option<usize>,
+}
+
+impl About {
+    /// Describes a channel with all its members.
+    pub fn of(channel: impl Into<NameRef>) -> Self {
+        Self { channel: channel.into(), limit: None, member: None, skip: None, count: None }
+    }
 }
 
 impl QueryHandler for About {
@@ -34,6 +50,7 @@ impl QueryHandler for About {
     }
 
     fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
-        vec![(NameKind::Channel, &mut self.channel)]
+        let member = self.member.as_mut().map(|name| (NameKind::User, name));
+        [(NameKind::Channel, &mut self.channel)].into_iter().chain(member).collect()
     }
 }

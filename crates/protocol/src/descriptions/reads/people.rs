@@ -2,7 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::FileId;
-use crate::log::Index;
+use crate::log::{Index, NameKind, NameRef};
 use crate::query::{Audience, PersonStatus, QueryFacts, QueryHandler};
 
 /// Describes the people of the chat.
@@ -13,6 +13,16 @@ pub struct People {
     /// The `next` of the page before.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub after: Option<Index>,
+    /// Describes only this account, if there is one. Then `after` is ignored.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub only: Option<NameRef>,
+}
+
+impl People {
+    /// The first page, or that after this `next`.
+    pub const fn after(after: Option<Index>) -> Self {
+        Self { after, only: None }
+    }
 }
 
 /// A page of people.
@@ -86,5 +96,9 @@ impl QueryHandler for People {
             is_live: false,
             compares_timestamps: false,
         }
+    }
+
+    fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
+        self.only.iter_mut().map(|name| (NameKind::User, name)).collect()
     }
 }

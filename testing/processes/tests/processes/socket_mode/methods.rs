@@ -46,6 +46,14 @@ fn lists_come_in_pages_and_hide_what_is_private() {
     let users = chat.list("users.list", json!({}), "members", "id");
     let group = chat.slack("conversations.open", &json!({ "users": users }))["channel"]["id"].take();
     assert_eq!(chat.list("conversations.members", json!({ "channel": group }), "members", "id"), users);
+    for person in ["ana", "bia"] {
+        chat.slack("chat.postMessage", &json!({ "channel": format!("@{person}"), "text": "oi" }));
+    }
+    let kinds =
+        |types| json!(chat.list("conversations.list", json!({ "types": types }), "channels", "is_im"));
+    assert_eq!(kinds("public_channel,im"), json!([false, false, false, true, true]));
+    assert_eq!(kinds("public_channel,mpim,im"), json!([false, false, false, false, true, true]));
+    assert_eq!(kinds("im"), json!([true, true]));
 
     let indices = ["a", "b", "c", "d", "e"].map(|text| chat.say(text));
     for text in ["x", "y", "z"] {

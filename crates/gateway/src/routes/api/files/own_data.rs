@@ -8,8 +8,8 @@ use axum::http::header::{CONTENT_DISPOSITION, CONTENT_TYPE};
 use axum::response::{IntoResponse, Response};
 use papo_client::operation::Login;
 use papo_client::query::{
-    DescribeOwnMail, Directory, Download, Limit, ListScheduled, LocalTime, OwnMessagePage, OwnMessages,
-    People, Person, Preferences, Query, QueryReply, SavedMessages, Sidebar, Tokens,
+    DescribeOwnMail, Directory, Download, FindPeople, Limit, ListScheduled, LocalTime, OwnMessagePage,
+    OwnMessages, Person, Preferences, Query, QueryReply, SavedMessages, Sidebar, Tokens,
 };
 use papo_client::{Answer, Reason, Refusal};
 use papo_protocol::log::Index;
@@ -115,8 +115,9 @@ impl Reader {
     }
 
     async fn account(&self, person: &Person) -> Result<Value, Refused> {
+        let joined = Directory { member: Some(person.user.as_str().into()), ..Directory::default() };
         let (QueryReply::Directory(mut directory), preferences, QueryReply::Sidebar(sidebar)) =
-            (self.read(Directory {}).await?, self.read(Preferences {}).await?, self.read(Sidebar {}).await?)
+            (self.read(joined).await?, self.read(Preferences {}).await?, self.read(Sidebar {}).await?)
         else {
             return Err(unexpected());
         };
@@ -203,15 +204,9 @@ impl Reader {
     }
 
     async fn person(&self, user: &str) -> Result<Person, Refused> {
-        let mut after = None;
-        loop {
-            let QueryReply::People(page) = self.read(People { after }).await? else {
-                return Err(unexpected());
-            };
-            if let Some(person) = page.people.into_iter().find(|person| person.user == user) {
-                return Ok(person);
-            }
-            after = Some(page.next.ok_or_else(unexpected)?);
+        match self.read(FindPeople { users: vec![user.into()], ..FindPeople::default() }).await? {
+            QueryReply::FindPeople(mut found) => found.people.pop().ok_or_else(unexpected),
+            _ => Err(unexpected()),
         }
     }
 

@@ -17,6 +17,8 @@ const NOTE_BYTES: usize = 1000;
 /// `people` has pages of its own, and names no ids. So a place in it is the page's `after`, plus this for each person to skip. No
 /// index is so large, and the sum is still exact in JavaScript.
 const PERSON_STEP: u64 = 1_000_000_000_000;
+/// More channels than an answer has room for, because each takes over 80 bytes.
+const CHANNELS: usize = ANSWER_BYTES / 80;
 
 /// How a tool's answer goes on.
 #[derive(Clone, Copy)]
@@ -31,6 +33,8 @@ pub(super) enum Paging {
     Conversation,
     /// The chat returns the whole list under this key, so `after` is the number of items to skip.
     Whole(&'static str),
+    /// The same for `directory`, which skips them itself.
+    Channels,
     /// See [`PERSON_STEP`].
     People,
 }
@@ -41,6 +45,11 @@ impl Paging {
         let mut read = keys.clone();
         match (self, after(keys)) {
             (Self::Whole(_), Some(_)) => drop(read.remove("after")),
+            (Self::Channels, after) => {
+                read.retain(|key, _| key != "after" || after.is_none());
+                read.insert("skip".to_owned(), after.unwrap_or(0).into());
+                read.insert("count".to_owned(), CHANNELS.into());
+            }
             (Self::People, Some(after)) => read["after"] = (after % PERSON_STEP).into(),
             _ => {}
         }
@@ -55,8 +64,12 @@ impl Paging {
             Self::Rest => end_with_rest(answer),
             Self::Ranking => end_ranking(answer),
             Self::Conversation => conversation::end(answer, keys),
-            Self::Whole(list) => end_list(answer, list, after, 1),
-            Self::People => end_list(answer, "people", after, PERSON_STEP),
+            Self::Whole(list) => end_list(answer, list, after, after, 1),
+            Self::Channels => {
+                let skipped = answer.as_object_mut().and_then(|keys| keys.remove("skipped")?.as_u64());
+                end_list(answer, "channels", after, after.saturating_sub(skipped.unwrap_or(0)), 1)
+            }
+            Self::People => end_list(answer, "people", after, after / PERSON_STEP, PERSON_STEP),
         };
         if let Some(way_on) = way_on {
             answer["note"] = format!("This answer had no room for everything. {way_on}").into();
@@ -97,9 +110,9 @@ fn end_ranking(answer: &mut Value) -> Option<String> {
     end_with_rest(answer).or_else(|| has_cut_text.then(|| whole.to_owned()))
 }
 
-/// Each item adds `step` to the place in the list.
-fn end_list(answer: &mut Value, list: &str, after: u64, step: u64) -> Option<String> {
-    cut(answer, list, (after / step) as usize)?;
+/// Leaves out the first `skip` items. Each other adds `step` to the place in the list.
+fn end_list(answer: &mut Value, list: &str, after: u64, skip: u64, step: u64) -> Option<String> {
+    cut(answer, list, skip as usize)?;
     let next = after + step * answer[list].as_array()?.len() as u64;
     answer["next"] = next.into();
     Some(format!("For more `{list}`, ask again with {next} as `after`."))

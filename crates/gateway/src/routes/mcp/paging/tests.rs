@@ -108,3 +108,23 @@ fn a_huge_message_loses_its_text_last() {
     let page = fitted(Paging::Conversation, json!({"root": huge, "messages": [huge]}), &json!({}));
     assert_eq!(page["root"]["shortened"], json!(["mentions", "message"]));
 }
+
+#[test]
+fn every_channel_comes_once_whether_or_not_the_chat_skips() {
+    let channel = |index| json!({"index": index, "channel": "a".repeat(60)});
+    for is_skipping in [true, false] {
+        let (mut keys, mut seen) = (json!({"after": 0}), Vec::new());
+        while !keys["after"].is_null() {
+            let skip = Paging::Channels.of_read(keys.as_object().unwrap())["skip"].as_u64().unwrap();
+            let answer = if is_skipping {
+                json!({"channels": Value::from_iter((skip..1000).take(CHANNELS).map(channel)), "skipped": skip})
+            } else {
+                json!({"channels": Value::from_iter((0..1000).map(channel))})
+            };
+            let page = fitted(Paging::Channels, answer, &keys);
+            seen.extend(indices(&page["channels"]));
+            keys["after"] = page["next"].clone();
+        }
+        assert_eq!(seen, Vec::from_iter(0..1000));
+    }
+}

@@ -93,7 +93,7 @@ pub(super) async fn connect(web: &Web, visitor: Visitor, head: &Parts) -> Result
     web.limits.admit_call(visitor.home, &token)?;
     let caller = Caller { web: Arc::clone(web), token, has_slack_ids, root };
     let known = caller.own_ids().await.map_err(|it| Error::from(it).with_status(StatusCode::UNAUTHORIZED))?;
-    let names = Names { has_slack_ids, known };
+    let names = Names::new(has_slack_ids, known);
     let place = web.limits.admit_stream(names.own())?;
     let (admitted, lease) = web.memory.admit_stream(visitor.home).ok_or_else(|| {
         web.problems.report(Problem::GatewayFull, &head.headers);

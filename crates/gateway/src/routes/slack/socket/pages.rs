@@ -53,7 +53,7 @@ impl Context {
         known: LastingIds,
         is_subscribed: bool,
     ) -> Option<Self> {
-        let mut names = Names { known, ..caller.names() };
+        let mut names = Names::new(caller.has_slack_ids, known);
         let linked = events.iter().filter_map(|event| event.about.as_ref()).flat_map(shapes::channels_in);
         let linked = linked.take(PAGE_ITEMS).collect();
         // Without its id, a channel in a text stays `#name`, which is no reason to hold back the event.

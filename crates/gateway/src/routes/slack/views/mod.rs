@@ -70,7 +70,7 @@ pub(super) async fn show(call: &Call<'_>, action: ViewAction, body: &Bytes) -> R
         Ok(content) => content,
         Err(fault) => return Err(refuse(call, keys, fault).await),
     };
-    let names = Names { known: call.own_ids().await?, ..call.names() };
+    let names = Names::new(call.has_slack_ids, call.own_ids().await?);
     let written = call.write(show_view(content.at(keys.clone())), 0).await.map_err(in_slacks_words)?;
     let shown = match action {
         ViewAction::Publish => ListViews { with: keys.to, ..ListViews::default() },
