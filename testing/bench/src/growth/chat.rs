@@ -1,6 +1,7 @@
 //! The running system, and the ways to send it a request.
 
 use std::fs;
+use std::io::{Read, Write};
 use std::net::TcpListener;
 use std::path::Path;
 use std::thread::sleep;
@@ -22,9 +23,8 @@ const BROKER: &str = "broker-1";
 /// The longest that a request or a command may take.
 pub(super) const PATIENCE: Duration = Duration::from_mins(10);
 /// The reasons for which a request is sent again.
-const PASSING: [&str; 6] =
-    ["still_deleting", "rate_limited", "ahead", "not_ordered", "unknown", "unavailable"];
-const RETRIES: usize = 300;
+const PASSING: [&str; 5] = ["rate_limited", "ahead", "not_ordered", "unknown", "unavailable"];
+const RETRY_TIME: Duration = Duration::from_mins(1);
 const RETRY_PAUSE: Duration = Duration::from_millis(100);
 /// How often a running command is looked at.
 const LOOK: Duration = Duration::from_millis(5);
@@ -98,7 +98,7 @@ impl Line {
             keys["request_id"] = papo_client::RequestId::random().to_string().into();
         }
         let request = rmp_serde::to_vec_named(&json!({ "service": service, "data": keys }))?;
-        let mut retries = 0;
+        let began = Instant::now();
         loop {
             let reply = self.0.put_frames(vec![request.clone()], PATIENCE);
             let reply = reply.ok_or_else(|| Failure::failed(format!("`{service}` has no answer")))?;
@@ -106,12 +106,13 @@ impl Line {
             let body = serde_json::to_value(rmp_serde::from_slice::<rmpv::Value>(&reply)?)?["data"].take();
             match body["reason"].as_str().filter(|_| body["status"] == "erro") {
                 None => return Ok(Answer { body, bytes: reply.len(), ..Answer::default() }),
-                Some(reason) if PASSING.contains(&reason) && retries < RETRIES => sleep(RETRY_PAUSE),
+                Some(reason) if PASSING.contains(&reason) && began.elapsed() < RETRY_TIME => {
+                    sleep(RETRY_PAUSE);
+                }
                 Some(reason) => {
                     return Err(Failure::failed(format!("`{service}`: {reason}: {}", body["description"])));
                 }
             }
-            retries += 1;
         }
     }
 }
@@ -196,26 +197,29 @@ impl Chat {
     }
 
     fn fetch(&self, request: &str, bearer: &str, keys: &Value) -> Result<Answer, Failure> {
-        let authorization = format!("authorization: Bearer {bearer}");
-        let headers = [&authorization, "content-type: application/json", "host: localhost"];
         let sent = if request.starts_with("GET") { String::new() } else { keys.to_string() };
-        let mut retries = 0;
-        let answer = loop {
-            let answer = self.gateway.send(request, &headers, sent.as_bytes());
-            if ![429, 503].contains(&answer.status) || retries == RETRIES {
-                break answer;
+        let authorization = format!("authorization: Bearer {bearer}");
+        let length = format!("content-length: {}", sent.len());
+        let headers = [&authorization, &length, "content-type: application/json", "host: localhost"];
+        let began = Instant::now();
+        loop {
+            // The kit's own way panics if an answer stalls, which must fail only this request.
+            let mut stream = self.gateway.send_head(&format!("{request} HTTP/1.0"), &headers);
+            stream.write_all(sent.as_bytes())?;
+            let mut answer = Vec::new();
+            stream.read_to_end(&mut answer)?;
+            let head = answer.windows(4).position(|bytes| bytes == b"\r\n\r\n");
+            let head = head.ok_or_else(|| Failure::failed(format!("`{request}` has no answer")))?;
+            let (head, content) = (String::from_utf8_lossy(&answer[..head]), &answer[head + 4..]);
+            let body: Value = serde_json::from_slice(content).unwrap_or_default();
+            match head.split(' ').nth(1).unwrap_or_default() {
+                "429" | "503" if began.elapsed() < RETRY_TIME => sleep(RETRY_PAUSE),
+                status if status.starts_with('2') && body["ok"] != false => {
+                    return Ok(Answer { body, bytes: content.len(), ..Answer::default() });
+                }
+                status => return Err(Failure::failed(format!("`{request}`: {status} {body}"))),
             }
-            retries += 1;
-            sleep(RETRY_PAUSE);
-        };
-        let (bytes, body) = match answer.body {
-            Value::Null => (answer.bytes.len(), serde_json::from_slice(&answer.bytes).unwrap_or_default()),
-            body => (body.to_string().len(), body),
-        };
-        if answer.status >= 300 || body["ok"] == false {
-            return Err(Failure::failed(format!("`{request}`: {} {body}", answer.status)));
         }
-        Ok(Answer { body, bytes, ..Answer::default() })
     }
 
     /// Runs a command. What it writes to the path of its last argument counts as its answer too.

@@ -450,7 +450,7 @@ samples:
   - {ask: delete_messages, case: of a quiet person, with: {user: $last_person}, once: true}
   - {ask: delete_messages, with: {user: $writer}, once: true, effect: erases a quarter of all messages}
   - {ask: deactivate, case: of a person in all channels, with: {user: $writer}, once: true, effect: changes each channel}
-  - {ask: forget, case: of a person in all channels, with: {user: $writer}, once: true, effect: changes each channel}
+  - {ask: forget, case: of a person in all channels, with: {user: $leaver}, once: true, effect: changes each channel}
   - {ask: make_public, by: operator, with: {channel: $doomed}, once: true}
   - {ask: delete_channel, with: {channel: $doomed}, once: true, effect: erases a quarter of all messages}
   - {ask: delete, case: the first message of the long thread, once: true, effect: erases each reaction}

@@ -23,7 +23,7 @@ pub(super) const EVERYBODY: &str = "geral";
 const DOOMED: &str = "condenado";
 const PEOPLE_PER_CHANNEL: usize = 5;
 const MESSAGES_PER_PERSON: usize = 4;
-/// The first people write the replies of the long thread. The very first is in every channel, and writes a quarter of all messages.
+/// The first people write the replies of the long thread. The first two are in every channel, and the very first writes a quarter of all messages.
 const REGULARS: usize = 10;
 const PEOPLE_PER_REACTION: usize = 10;
 /// The rest is left for the samples.
@@ -87,7 +87,7 @@ pub(super) fn generate(
         ("everybody", EVERYBODY.into()),
         ("doomed", DOOMED.into()),
         ("writer", person(0).into()),
-        ("writer_session", sessions[0].as_str().into()),
+        ("leaver", person(1).into()),
         ("last_person", person(people - 1).into()),
         ("common_word", word(0).into()),
         ("thread", thread),
@@ -169,7 +169,7 @@ impl Generator<'_> {
         self.each("invite", people, |n| json!({ "session": admin, "channel": DOOMED, "user": person(n) }))?;
         self.each("channel", channels, |n| json!({ "session": sessions[n], "channel": channel(n) }))?;
         self.each("join", people, |n| json!({ "session": sessions[n], "channel": channel(n % channels) }))?;
-        for session in [admin, &sessions[0]] {
+        for session in [admin, &sessions[0], &sessions[1]] {
             self.each("join", channels, |n| json!({ "session": session, "channel": channel(n) }))?;
         }
         Ok(())
@@ -215,7 +215,11 @@ impl Generator<'_> {
         self.each("publish", people - 1, reply)?;
         let last = self.write("publish", reply(people))?;
         self.each("follow", people, |n| json!({ "session": sessions[n], "target": root }))?;
-        self.each("react", (people / PEOPLE_PER_REACTION).min(MOST_REACTIONS), |n| json!({ "session": sessions[n], "target": root, "emoji": "👍" }))?;
+        self.each(
+            "react",
+            (people / PEOPLE_PER_REACTION).min(MOST_REACTIONS),
+            |n| json!({ "session": sessions[n], "target": root, "emoji": "👍" }),
+        )?;
         Ok([root, last])
     }
 }
