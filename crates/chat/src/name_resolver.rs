@@ -1,6 +1,6 @@
 use papo_protocol::PasswordHash;
 use papo_protocol::log::{Entry, Index, Name, NameKind, NameRef, Payload, Salt};
-use papo_protocol::operation::{Field, Operation, UploadChunk};
+use papo_protocol::operation::{Field, Operation, SendMessage, SendToChannel, UploadChunk};
 
 use crate::names::Names;
 use crate::{ChatState, channels};
@@ -30,8 +30,19 @@ impl NameResolver {
             self.id_of(chat, NameKind::User, name)
                 .map_or_else(|| self.introduce(NameKind::User, index, name, salt.derive(0)), NameRef::ById)
         });
+        let is_imported = payload.is_imported();
         if let Some(operation) = payload.operation_mut() {
             self.resolve_operation(chat, index, operation, salt);
+            // It will be refused, and its text would take room on the disks until the log is rewritten.
+            match operation {
+                Operation::SendToChannel(SendToChannel { channel: to, message, .. })
+                | Operation::SendMessage(SendMessage { dst: to, message, .. })
+                    if *to == NameRef::NONE && !is_imported =>
+                {
+                    message.erase();
+                }
+                _ => {}
+            }
             if let Some((_, mentions, _)) = operation.handler_mut().mentions_mut() {
                 // The account may have been deleted since the request arrived.
                 mentions.0.retain(|user| *user != NameRef::NONE);

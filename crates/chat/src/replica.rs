@@ -137,6 +137,11 @@ impl Replica {
         &self.inner.state().state
     }
 
+    /// Whether an earlier attempt of this write is applied, so that it would get the same outcome.
+    pub fn has_outcome_of(&self, write: &WriteRequest) -> bool {
+        write::recorded_outcome(write, self.chat()).is_some()
+    }
+
     fn translate(&mut self, now: Now, output: generic::Output<Chat>) {
         use generic::Output as Generic;
         let output = match output {

@@ -124,6 +124,9 @@ refusals! {
     /// The file would take room that a disk keeps for messages.
     NoRoom = 29, "no_room", "Os discos do chat não têm espaço para este arquivo: o que resta é das mensagens. Fale com quem o opera.",
         "The disks of the chat have no room for this file: what is left is kept for messages. Ask its operator.";
+    /// Most disks have only their reserve left. Only a servidor says so, never the log.
+    DiskFull = 190, "disk_full", "O chat está com o disco cheio, e nada pode ser acrescentado. Apagar ainda funciona, e libera espaço. Avise um administrador.",
+        "The chat has a full disk, so nothing can be added. Deleting still works, and frees room. Tell an administrator.";
     /// The chunk is not the next one of its file.
     WrongOffset = 30, "wrong_offset", "Este não é o próximo pedaço do arquivo, ou não tem o tamanho certo.",
         "This is not the next part of the file, or it has the wrong size.";

@@ -5,7 +5,7 @@
 //! Unreadable messages are counted and dropped: everything important is sent again or arrives by another path.
 //!
 //! The messages of [mending] begin with the byte 2 instead, and go only to servidores whose greeting shows that they know them.
-//! [Copies of read markers](MarkerCopies) begin with the byte 3.
+//! [Copies of read markers](MarkerCopies) begin with the byte 3, and the [room](Room) on a disk with 4.
 
 use papo_chat::replica::Message;
 use papo_chat::{MarkerCopies, repair};
@@ -15,6 +15,8 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
+use crate::room::Room;
+
 mod validate;
 
 /// The version of the protocol that this release speaks.
@@ -23,6 +25,8 @@ pub(crate) const VERSION: u8 = 1;
 const MENDING: u8 = 2;
 /// The first byte of a message with read markers.
 const MARKERS: u8 = 3;
+/// The first byte of a message about the room on a disk.
+const ROOM: u8 = 4;
 
 /// The sender of a message.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -113,6 +117,16 @@ pub(crate) fn encode_markers(sender: &Sender, copies: &MarkerCopies) -> Vec<Vec<
 /// Decodes a message with read markers; `None` for anything else.
 pub(crate) fn decode_markers(frames: &[Vec<u8>]) -> Option<(Sender, MarkerCopies)> {
     decode_as(MARKERS, frames)
+}
+
+/// Encodes both frames of a message about the room on the sender's disk.
+pub(crate) fn encode_room(sender: &Sender, room: Room) -> Vec<Vec<u8>> {
+    encode_as(ROOM, sender, &room)
+}
+
+/// Decodes such a message; `None` for anything else.
+pub(crate) fn decode_room(frames: &[Vec<u8>]) -> Option<(Sender, Room)> {
+    decode_as(ROOM, frames)
 }
 
 fn encode_as(kind: u8, sender: &Sender, message: &impl Serialize) -> Vec<Vec<u8>> {

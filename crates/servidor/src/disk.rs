@@ -9,17 +9,20 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::thread;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use papo_service::{Health, Pulse, Shutdown};
-use papo_store::{DiskUsage, PROBE, StopRequest, disk_usage};
+use papo_store::{Ballast, DiskUsage, PROBE, StopRequest, disk_usage};
 
 use crate::probes::STUCK_DISK;
+use crate::room::Room;
 
 /// How often the disk is measured: uploads fill it quickly.
 const MEASURE: Duration = Duration::from_millis(500);
-/// After this many measurements it is checked.
-const MEASUREMENTS: usize = 10;
+/// The same while writes are near the reserve, or wait for it to be free again.
+pub(crate) const MEASURE_OFTEN: Duration = Duration::from_millis(50);
+/// How often it is checked.
+const CHECK: Duration = Duration::from_secs(5);
 
 /// How full the disk was when it was last measured. Clones share it.
 #[derive(Clone, Debug, Default)]
@@ -55,24 +58,31 @@ impl Measured {
     }
 }
 
-/// Measures the disk once, and starts a thread that measures it and writes to it regularly. So a stuck disk is noticed even
-/// while the chat is idle. The thread ends with the process.
+/// Measures the disk once, and starts a thread that measures it, refills its ballast and writes to it regularly. So a stuck
+/// disk is noticed even while the chat is idle. The thread ends with the process.
 ///
 /// # Errors
 /// If the thread cannot be started.
-pub(crate) fn watch_disk(data: &Path, health: &Health, shutdown: Shutdown) -> io::Result<Measured> {
+pub(crate) fn watch_disk(
+    data: &Path,
+    ballast: Ballast,
+    health: &Health,
+    shutdown: Shutdown,
+) -> io::Result<Measured> {
+    // The thread reports it if this fails.
+    let _ = ballast.create().and_then(|()| ballast.refill());
     let measured = Measured::default();
     measured.measure(data);
     let pulse = health.watch("disk", STUCK_DISK);
     let (data, shown) = (data.to_owned(), measured.clone());
-    let watch = move || watch(&data, &shown, &pulse, &shutdown);
+    let watch = move || watch(&data, &shown, &ballast, &pulse, &shutdown);
     thread::Builder::new().name("disk-watch".to_owned()).spawn(watch)?;
     Ok(measured)
 }
 
-fn watch(data: &Path, measured: &Measured, pulse: &Pulse, shutdown: &Shutdown) {
+fn watch(data: &Path, measured: &Measured, ballast: &Ballast, pulse: &Pulse, shutdown: &Shutdown) {
     let file = data.join(PROBE);
-    let mut failing = false;
+    let (mut failing, mut has_warned_of_ballast) = (false, false);
     loop {
         let written = if measured.is_paused() { Ok(()) } else { write(&file) };
         match written {
@@ -88,13 +98,22 @@ fn watch(data: &Path, measured: &Measured, pulse: &Pulse, shutdown: &Shutdown) {
                 }
             }
         }
-        for _ in 0..MEASUREMENTS {
+        let next_check = Instant::now() + CHECK;
+        while Instant::now() < next_check {
+            // Before the measurement, or writes would take the room that it lacks.
+            if !measured.is_paused()
+                && let Err(error) = ballast.refill()
+                && !std::mem::replace(&mut has_warned_of_ballast, true)
+            {
+                tracing::warn!(%error, "cannot set room aside: if something else fills the disk, nobody can log in or delete");
+            }
             measured.measure(data);
             if StopRequest::is_made(data) && !shutdown.is_requested() {
                 tracing::info!("stopping, so that the data can be set aside");
                 shutdown.request();
             }
-            if shutdown.wait_at_most(MEASURE) {
+            let has_plenty = measured.last().is_none_or(|usage| Room::of(usage) == Room::Plenty);
+            if shutdown.wait_at_most(if has_plenty { MEASURE } else { MEASURE_OFTEN }) {
                 return;
             }
         }

@@ -18,6 +18,7 @@
 //! | `calls` | polling LiveKit, and removing people from calls |
 //! | `storage`, `bucket` | the limits and the room for files, and files in S3 |
 //! | `replay`, `snapshots` | starting without reading the whole log |
+//! | `disk`, `room` | measuring the disk, and the room that a majority has |
 //! | `rewrites` | taking turns to free the room of erased texts |
 //! | `log_health`, `damage_history` | what operators learn of damage to the log |
 //! | `registration` | registering with the referencia |
@@ -52,6 +53,7 @@ mod registration;
 mod replay;
 pub mod requests;
 mod rewrites;
+mod room;
 mod searches;
 mod server;
 mod settings;

@@ -57,6 +57,7 @@ pub struct Metrics {
     pub(crate) brokers: Gauge,
     disk_writes: Histogram,
     pub(crate) disk_full: Gauge,
+    pub(crate) disk_reserve: Gauge,
     pub(crate) folder_gone: Gauge,
     pub(crate) rehearsal: Gauge,
     archive_places: Gauge,
@@ -148,6 +149,10 @@ impl Metrics {
             // 0.1 ms to 3.3 s: anything slower is a stuck disk.
             disk_writes: Histogram::new(exponential_buckets(0.0001, 2.0, 16)),
             disk_full: metrics.gauge("disk_full", "1 while the log has no room to grow"),
+            disk_reserve: metrics.gauge(
+                "disk_reserve",
+                "1 while the disk has only its reserve left, which is for logging in and deleting",
+            ),
             folder_gone: metrics
                 .gauge("folder_gone", "1 while the path of the data folder does not lead to the log"),
             rehearsal: metrics.gauge("rehearsal", "1 from a restore until `papo promote`"),

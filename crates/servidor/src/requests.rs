@@ -20,6 +20,7 @@ mod passwords;
 mod preliminary_writes;
 mod quotas;
 mod reads;
+mod reserve;
 mod series;
 mod subscriptions;
 mod upkeep;
@@ -146,6 +147,7 @@ pub struct ClientRequests<B> {
     accounts: Buckets<String>,
     budget: budget::Budget,
     quota_guard: quotas::QuotaGuard,
+    reserve: reserve::Reserve,
     subscriptions: subscriptions::Subscriptions,
 
     /// The servidor's own work.
@@ -178,6 +180,7 @@ impl<B> ClientRequests<B> {
             accounts: Buckets::new(ACCOUNT_RATE),
             budget: budget::Budget::new(u64::MAX),
             quota_guard: quotas::QuotaGuard::new(QuotaSettings::default()),
+            reserve: reserve::Reserve::new(),
             subscriptions: subscriptions::Subscriptions::default(),
             workers: Workers::new(&metrics),
             submitter: Submitter::new(salts),
@@ -277,6 +280,9 @@ impl<B> ClientRequests<B> {
         if is_alone {
             return self.tell_health_alone(now, replica, token);
         }
+        if matches!(client_request, replica::ClientRequest::Write(_)) && !self.reserve.has_plenty() {
+            return self.order_within_quota(now, replica, token);
+        }
         let request = replica::ReplicaRequest { token, deadline, request: client_request };
         Activity::Request(service.as_str()).run(|| replica.handle(now, Input::Request(request)));
         None
@@ -290,6 +296,7 @@ impl<B> ClientRequests<B> {
         token: RequestToken,
         verdict: Verdict,
     ) -> Option<Outgoing<B>> {
+        self.reserve.decided(now.instant, token);
         if let Some(reply) =
             self.workers.members.decided(&mut self.submitter.at(now, replica), token, verdict)
         {

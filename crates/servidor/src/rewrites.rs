@@ -48,7 +48,7 @@ impl Rewrites {
             ),
             missing: metrics.gauge(
                 "log_rewrite_missing_bytes",
-                "Further free bytes that a due rewrite of the log needs; 0 unless the disk is too full \
+                "Further free bytes that the rewrite of a repaired log needs; 0 unless the disk is too full \
                  for it",
             ),
             running: metrics.gauge("log_rewriting", "1 while it rewrites its log"),
@@ -75,7 +75,7 @@ impl Rewrites {
         let turn = Turn::at(replica.agreed_time(now), replica.chat().last_applied());
         self.next_turn = Instant::now() + turn.left;
         let may_begin = Instant::now() >= self.quiet_from.min(self.last_grant + LONGEST_WAIT);
-        if !may_begin && writer.rewrite_status().copied.is_none() {
+        if !may_begin && !writer.rewrite_status().is_running() {
             return;
         }
         let voters = replica.voter_history().current().voters();
@@ -90,7 +90,7 @@ impl Rewrites {
         let status = writer.rewrite_status();
         self.erased.set(int(status.erased_bytes));
         self.missing.set(int(status.missing_bytes));
-        self.running.set(i64::from(status.copied.is_some()));
+        self.running.set(i64::from(status.is_running()));
         self.completed.inc_by(status.completed - self.completed.get());
         self.abandoned.inc_by(status.abandoned - self.abandoned.get());
     }

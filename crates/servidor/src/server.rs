@@ -10,6 +10,7 @@ mod log_pages;
 mod mending;
 mod outputs;
 mod read_pace;
+mod rooms;
 
 use std::collections::BTreeSet;
 use std::net::SocketAddr;
@@ -30,6 +31,7 @@ use papo_transport::{HostPort, Net, Resolver, SocketId};
 use self::hasher::Hasher;
 use self::log_checks::LogChecks;
 use self::mending::Mending;
+use self::rooms::Rooms;
 use crate::brokers::Brokers;
 use crate::bucket::Bucket;
 use crate::calls::Calls;
@@ -96,6 +98,7 @@ pub(crate) struct Server<N> {
     probes: Probes,
     unreadable: LogLimiter,
     disk: Measured,
+    rooms: Rooms,
     data: PathBuf,
     /// Sockets on which brokers have sent requests. A shutdown flushes the answers on them.
     asked_through: BTreeSet<SocketId>,
@@ -149,6 +152,7 @@ impl<N: Net> Server<N> {
         let Recovered { replica, advice, store, peers, snapshot, was_set_aside, cut_off } =
             recover(name, data, &settings.genesis, || clocks.now(), events, waker.clone(), &boot.health)?;
 
+        let ballast = store.ballast();
         let StoreThreads { views, snapshots, reader, chunks, writer, .. } = store;
         let bookmarks = (&chunks, replica.me().disk);
         let log_checks =
@@ -175,7 +179,7 @@ impl<N: Net> Server<N> {
         let (log_reads_from, log_reads) = mpsc::channel();
         let (log_pages_from, log_pages) = mpsc::channel();
         let metrics = Metrics::new(&boot.metrics);
-        let disk = watch_disk(data, &boot.health, boot.shutdown.clone())?;
+        let disk = watch_disk(data, ballast.clone(), &boot.health, boot.shutdown.clone())?;
         let (started, refusals) = (clocks.now().instant, boot.context.refusals().clone());
         let gateways = Gateways::new(settings.expect_gateway);
         let about =
@@ -222,6 +226,7 @@ impl<N: Net> Server<N> {
             probes: Probes::new(boot.health.clone()),
             unreadable: LogLimiter::new(intake::log_unreadable),
             disk,
+            rooms: Rooms::new(ballast),
             data: data.to_owned(),
             asked_through: BTreeSet::new(),
             store_events,
@@ -293,6 +298,7 @@ impl<N: Net> Server<N> {
 
     fn turn(&mut self, ready: &mut Vec<SocketId>) -> Result<(), Failure> {
         self.take_store_events()?;
+        self.turn_rooms();
         self.take_messages(ready);
         self.take_done();
         self.take_changes();
@@ -342,6 +348,7 @@ impl<N: Net> Server<N> {
         let others = self.brokers.deadline().min(self.registration.deadline()).min(self.next_review);
         let some = [self.indexing.deadline(), self.links.newcomers_deadline(), self.proxies.deadline()];
         let others = some.into_iter().flatten().fold(others, Instant::min).min(self.rewrites.deadline());
+        let others = self.room_deadline().map_or(others, |deadline| deadline.min(others));
         core.min(others.saturating_duration_since(Instant::now()))
     }
 
@@ -424,6 +431,7 @@ impl<N: Net> Server<N> {
         self.links.review(&mut self.net);
         self.asked_through.retain(|socket| self.brokers.owns(*socket));
         let status = self.replica.status(self.clocks.now());
+        self.rooms.review(&status);
         self.review_log(&status);
         self.review_mending(&status);
         let catch_up = self.probes.review(&status);

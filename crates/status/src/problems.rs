@@ -28,6 +28,8 @@ pub enum Problem {
     Diverged { servidor: String, other: String },
     /// The log of a servidor cannot grow.
     DiskFull { servidor: String },
+    /// The disk of a servidor has only its reserve left.
+    DiskReserve { servidor: String },
     /// The disk of a servidor is nearly full.
     DiskFillsUp { servidor: String },
     /// Other services refuse the keys of a servidor.
@@ -103,6 +105,7 @@ impl Problem {
             | Self::KeysRefused { .. }
             | Self::Diverged { .. }
             | Self::DiskFull { .. }
+            | Self::DiskReserve { .. }
             | Self::EntriesLost { .. }
             | Self::EntriesUnmended { .. }
             | Self::WaitsForEntry { .. }
@@ -250,6 +253,9 @@ fn disk_problem(status: &Status) -> Option<Problem> {
     let servidor = status.name.clone();
     if status.details.as_ref().is_some_and(|details| details.disk_full) {
         return Some(Problem::DiskFull { servidor });
+    }
+    if status.details.as_ref().is_some_and(|details| details.disk_reserve) {
+        return Some(Problem::DiskReserve { servidor });
     }
     let free = u128::from(status.disk_free_bytes);
     let total = free + u128::from(status.disk_bytes);

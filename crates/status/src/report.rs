@@ -133,6 +133,7 @@ fn problem(mut problem: Problem) -> HealthProblem {
         | Problem::VoteLost { servidor }
         | Problem::FilesUnerased { servidor }
         | Problem::DiskFull { servidor }
+        | Problem::DiskReserve { servidor }
         | Problem::DiskFillsUp { servidor }
         | Problem::KeysRefused { servidor }
         | Problem::NotReady { servidor } => shown.servidor = Some(servidor),

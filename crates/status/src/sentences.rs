@@ -149,6 +149,10 @@ pub fn sentence(problem: &Problem) -> String {
         Problem::DiskFull { servidor } => {
             format!("The disk of {servidor} is full, so it stores nothing: make room or enlarge it ({DISK_RUNBOOK}).")
         }
+        Problem::DiskReserve { servidor } => format!(
+            "The disk of {servidor} has only its reserve left. Once that holds for most servidores, nobody can add anything: \
+             delete messages, channels or files, or enlarge the disk ({DISK_RUNBOOK})."
+        ),
         Problem::DiskFillsUp { servidor } => {
             format!("The disk of {servidor} is nearly full: make room or enlarge it ({DISK_RUNBOOK}).")
         }

@@ -119,6 +119,7 @@ fn each_fault_of_a_servidor_is_one_problem() {
     assert_eq!(after(|it, _| it.digest.push('7')), diverged);
     assert_eq!(after(|it, _| it.cluster.push('7')), diverged);
     assert_eq!(after(|_, it| it.disk_full = true), [Problem::DiskFull { servidor: b() }]);
+    assert_eq!(after(|_, it| it.disk_reserve = true), [Problem::DiskReserve { servidor: b() }]);
     assert_eq!(after(|it, _| it.disk_free_bytes = 14), [Problem::DiskFillsUp { servidor: b() }]);
     assert_eq!(after(|it, _| it.keys_refused_by.push("a".into())), [Problem::KeysRefused { servidor: b() }]);
     assert_eq!(after(|_, it| it.serving = false), [Problem::NotReady { servidor: b() }]);

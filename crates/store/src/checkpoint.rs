@@ -3,8 +3,8 @@
 //! A checkpoint reads pages from the WAL, writes them all over the database and syncs it, which takes far longer than one commit. So a
 //! thread with its own connection does it in parallel with the writer (SQLite's PASSIVE mode). But SQLite restarts the WAL from its
 //! beginning only when *all* of it was moved, and under constant load a few more frames have always arrived. The writer moves those few
-//! itself once the thread is done. The thread has synced the database by then, so this costs about as much as one more commit, once every
-//! [`LIMIT`] frames. Without it, the WAL would grow for as long as the load lasts.
+//! itself once the thread is done. The thread has synced the database by then, so this costs about as much as one more commit, each time that
+//! the WAL has reached [its usual length](DiskSpace::wal_frames). Without it, the WAL would grow for as long as the load lasts.
 //!
 //! Data that was erased from the database is still in the WAL, so the WAL has to be emptied afterwards. The writer does that once the
 //! thread is done, and tries again soon if a reader is in the way. An empty WAL has to grow again, which makes commits slower for a while,
@@ -17,6 +17,7 @@ use std::cell::Cell;
 use std::fs::File;
 use std::io;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 use std::sync::mpsc::{Receiver, Sender, channel};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
@@ -26,13 +27,8 @@ use rusqlite::hooks::Wal;
 
 use crate::disk_error::DiskError;
 use crate::event::Reporter;
+use crate::room::{DiskSpace, FRAME_BYTES};
 use crate::sqlite::{self, Durability};
-
-/// The length of the WAL, in frames of 4 KiB, at which it is worth a checkpoint: 16 MiB.
-const LIMIT: u32 = 4096;
-
-/// The length of such a WAL in bytes: a header, and a page with its own header in each frame.
-pub(crate) const USUAL_WAL_BYTES: usize = 32 + LIMIT as usize * (24 + 4096);
 
 /// The minimum time before the WAL is emptied again, or before another round of [`WAITS`].
 const GATHER: Duration = Duration::from_secs(5);
@@ -61,6 +57,10 @@ pub(crate) struct Checkpoints {
     frames: u32,
     due_at: u32,
     limit: u32,
+    /// The length from which a WAL must not go on growing on a tight disk.
+    overgrown_at: u32,
+    database: Arc<File>,
+    path: PathBuf,
     /// Whether something was erased that the WAL may still hold.
     erased: bool,
     /// When the WAL may be emptied next.
@@ -73,18 +73,11 @@ pub(crate) struct Checkpoints {
 impl Checkpoints {
     /// Starts the thread for the database at `path`.
     pub(crate) fn start(path: &Path, durability: Durability, reporter: Reporter) -> Result<Self, DiskError> {
-        Self::start_with(path, durability, reporter, LIMIT)
-    }
-
-    fn start_with(
-        path: &Path,
-        durability: Durability,
-        reporter: Reporter,
-        limit: u32,
-    ) -> Result<Self, DiskError> {
         let (requests, asked) = channel();
         let (finished, done) = channel();
+        let limit = DiskSpace::at(path)?.wal_frames();
         let mut worker = Worker::open(path, durability, reporter)?;
+        let database = Arc::clone(&worker.database);
         let thread = std::thread::Builder::new().name("store-checkpoint".to_owned()).spawn(move || {
             while asked.recv().is_ok() {
                 if worker.pass().is_err() || finished.send(()).is_err() {
@@ -99,6 +92,9 @@ impl Checkpoints {
             frames: 0,
             due_at: limit,
             limit,
+            overgrown_at: 2 * limit,
+            database,
+            path: path.to_owned(),
             erased: false,
             next_attempt: Instant::now(),
             failures: 0,
@@ -113,6 +109,16 @@ impl Checkpoints {
             Ok(())
         };
         connection.wal_hook(Some(note)).expect("there is memory for a hook");
+    }
+
+    /// The usual length of the WAL.
+    pub(crate) const fn usual_bytes(&self) -> u64 {
+        wal_bytes(self.limit)
+    }
+
+    /// The file of the database. Closing any other descriptor of it would release SQLite's locks.
+    pub(crate) fn database(&self) -> &File {
+        &self.database
     }
 
     /// Records that the last commit erased something.
@@ -131,7 +137,13 @@ impl Checkpoints {
         let restarted = frames < self.frames;
         self.frames = frames;
         if restarted {
-            self.due_at = self.limit;
+            (self.due_at, self.overgrown_at) = (self.limit, 2 * self.limit);
+        }
+        if frames >= self.overgrown_at {
+            self.overgrown_at = frames.saturating_add(self.limit);
+            if DiskSpace::at(&self.path).is_ok_and(DiskSpace::is_tight) {
+                return self.give_room_back(connection);
+            }
         }
         let to_empty = self.erased && Instant::now() >= self.next_attempt;
         if self.running {
@@ -152,6 +164,28 @@ impl Checkpoints {
             self.running = requests.send(()).is_ok();
         }
         Ok(())
+    }
+
+    /// Waits for the thread, and empties the WAL. Returns false if a reader is in the way.
+    pub(crate) fn empty_now(&mut self, connection: &Connection) -> Result<bool, DiskError> {
+        // If the thread has ended, it has reported why.
+        if std::mem::take(&mut self.running) && self.done.recv().is_err() {
+            return Ok(false);
+        }
+        let is_empty = sqlite::try_empty_wal(connection, Duration::from_millis(WAITS[1]))?;
+        if is_empty {
+            WAL_FRAMES.set(0);
+            self.erased = false;
+        }
+        Ok(is_empty)
+    }
+
+    /// Frees the room of the WAL, unless a reader is in the way or the database cannot grow.
+    pub(crate) fn give_room_back(&mut self, connection: &Connection) -> Result<(), DiskError> {
+        match self.empty_now(connection) {
+            Err(error) if !error.is_full() => Err(error),
+            _ => Ok(()),
+        }
     }
 
     fn empty(&mut self, connection: &Connection) -> Result<(), DiskError> {
@@ -184,7 +218,7 @@ struct Worker {
     connection: Connection,
     /// The database file, open for syncing. It stays open, because closing any descriptor of a file releases all POSIX locks that the
     /// process has on it, including SQLite's.
-    database: File,
+    database: Arc<File>,
     path: PathBuf,
     reporter: Reporter,
 }
@@ -195,7 +229,8 @@ struct End;
 impl Worker {
     fn open(path: &Path, durability: Durability, reporter: Reporter) -> Result<Self, DiskError> {
         let connection = sqlite::open_writable(path, durability)?;
-        Ok(Self { connection, database: File::open(path)?, path: path.to_path_buf(), reporter })
+        let database = Arc::new(File::options().read(true).write(true).open(path)?);
+        Ok(Self { connection, database, path: path.to_path_buf(), reporter })
     }
 
     fn pass(&mut self) -> Result<(), End> {
@@ -209,6 +244,11 @@ impl Worker {
     fn sync(&self) -> io::Result<()> {
         self.database.sync_data()
     }
+}
+
+/// The length of a WAL with so many frames, and its header.
+pub(crate) const fn wal_bytes(frames: u32) -> u64 {
+    32 + frames as u64 * FRAME_BYTES
 }
 
 pub(crate) fn passive(connection: &Connection) -> Result<(), DiskError> {

@@ -13,11 +13,13 @@ use parking_lot::{Mutex, RwLock};
 use rustix::fs::{FlockOperation, Mode, OFlags, flock, openat, statvfs};
 
 use crate::aside;
+use crate::ballast::{BALLAST, Ballast};
 use crate::chunk_thread::BOOKMARK;
 use crate::damaged::DAMAGED;
 use crate::error::OpenError;
 use crate::log::{Chunks, ReadConnections, copy};
 use crate::presence::LogFiles;
+use crate::room::DiskSpace;
 use crate::snapshot::SnapshotFolder;
 
 pub(crate) const LOCK: &str = "lock";
@@ -38,9 +40,6 @@ pub const PROBE: &str = "probe";
 /// The folder in which `papo restore` prepares what it then moves beside it.
 pub const RESTORING: &str = "restoring";
 
-/// The last bytes of the disk are left to the log.
-pub(crate) const LOG_RESERVE: u64 = 32 << 20;
-
 /// A data directory that this process has locked, until this is dropped.
 #[derive(Debug)]
 pub(crate) struct DataDir {
@@ -54,6 +53,7 @@ pub(crate) struct DataDir {
     pub(crate) unerased_texts: Mutex<BTreeSet<ErasableData>>,
     /// Whether a write has met a damaged page, which only a rewrite of the log gets rid of.
     pub(crate) has_damaged_page: AtomicBool,
+    pub(crate) ballast: Ballast,
     folder: File,
     _lock: File,
 }
@@ -77,6 +77,7 @@ impl DataDir {
                 unerased_chunks: Mutex::default(),
                 unerased_texts: Mutex::default(),
                 has_damaged_page: AtomicBool::new(false),
+                ballast: Ballast::of(path),
                 folder: File::open(path).map_err(|error| OpenError::io(path, error))?,
                 _lock: lock,
             })),
@@ -106,6 +107,11 @@ impl DataDir {
         let mut bytes = Vec::new();
         File::from(file).read_to_end(&mut bytes)?;
         Ok(bytes)
+    }
+
+    /// A disk that cannot be measured counts as full.
+    pub(crate) fn space(&self) -> DiskSpace {
+        DiskSpace::at(&self.path).unwrap_or(DiskSpace { size: u64::MAX, free: 0 })
     }
 
     pub(crate) fn log(&self) -> PathBuf {
@@ -194,12 +200,6 @@ pub(crate) fn with_companions(path: &Path) -> [PathBuf; 3] {
     [path.to_path_buf(), beside(path, "-wal"), beside(path, "-shm")]
 }
 
-/// The bytes that this user can still write to the disk of `path`.
-pub(crate) fn free_bytes(path: &Path) -> io::Result<u64> {
-    let disk = statvfs(path)?;
-    Ok(disk.f_bavail * disk.f_frsize)
-}
-
 /// The used and free space on a disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct DiskUsage {
@@ -211,6 +211,15 @@ pub struct DiskUsage {
     pub size: u64,
     /// How many more files the disk can hold, besides some that are kept for everything but uploads.
     pub spare_files: u64,
+    /// How many of the used bytes the ballast can give up.
+    pub ballast: u64,
+}
+
+impl DiskUsage {
+    /// The size of the disk, and what is left of it.
+    pub const fn space(self) -> DiskSpace {
+        DiskSpace { size: self.size, free: self.free }
+    }
 }
 
 /// Returns how much space the data directory uses, and how much is free on its disk.
@@ -243,6 +252,7 @@ pub fn disk_usage(dir: impl AsRef<Path>) -> io::Result<DiskUsage> {
         free: disk.f_bavail * disk.f_frsize + copy,
         size: disk.f_blocks * disk.f_frsize,
         spare_files,
+        ballast: Ballast::of(dir).bytes(),
     })
 }
 
@@ -260,7 +270,7 @@ pub fn has_entries(dir: &Path) -> bool {
 pub fn restrict_data(dir: &Path) {
     // The chunks' folder may be a link or a mount point, where the walk through the directory stops.
     restrict_existing(&dir.join(FILES), |name| name.parse::<u64>().is_ok());
-    let names = [LOCK, FILES, SEARCH, SNAPSHOT, CONVERTING, PROBE, NOTE, DAMAGED];
+    let names = [LOCK, FILES, SEARCH, SNAPSHOT, CONVERTING, PROBE, NOTE, DAMAGED, BALLAST];
     let prefixes = [LOG, MARK, VIEWS, BOOKMARK, aside::PREFIX, "original-"];
     restrict_existing(dir, |name| names.contains(&name) || prefixes.iter().any(|it| name.starts_with(it)));
 }

@@ -18,6 +18,8 @@
 //! [`ReadError::DamagedEntry`], until the writer gets a good copy. If the file itself is damaged, [`Store::open`] refuses it, and
 //! [`Store::open_or_salvage`] copies what can be read. The file `lock` keeps a second process out.
 //!
+//! **The end of the disk** has a [reserve](DiskSpace::reserve), which the store's owner must keep free, and a [`Ballast`].
+//!
 //! A servidor starts with [`Store::open_or_salvage`], then [`LogReader::examine`] to rebuild its state in memory, then [`Store::start`]. Then it indexes
 //! the entries after [`Store::indexed`] into the views. A rescue reads a [`StoppedLog`] into a [`ScratchLog`] instead.
 //!
@@ -29,6 +31,7 @@
 //! * Files that were set aside keep texts that are erased later, until somebody deletes the files.
 
 mod aside;
+mod ballast;
 mod checkpoint;
 mod chunk_thread;
 mod damaged;
@@ -43,6 +46,7 @@ mod note;
 mod presence;
 mod reader_thread;
 mod rewrite;
+mod room;
 #[cfg(feature = "sabotage")]
 pub mod sabotage;
 mod search;
@@ -56,6 +60,7 @@ mod writer;
 pub use aside::{
     ClaimedDisk, StopRequest, had_earlier_log, has_lost_log, may_have_entries, put_back, set_aside,
 };
+pub use ballast::{BALLAST, Ballast};
 pub use chunk_thread::{Checked, ChunkThread, Examined};
 pub use damaged::DAMAGED;
 pub use directory::{
@@ -66,6 +71,7 @@ pub use event::StoreEvent;
 pub use log::LogReader;
 pub use reader_thread::ReaderThread;
 pub use rewrite::{RewriteStatus, is_rewrite_due};
+pub use room::DiskSpace;
 pub use snapshot::{SnapshotFolder, SnapshotSender, Snapshots};
 pub use stopped::StoppedLog;
 pub use store::{Store, StoreThreads};

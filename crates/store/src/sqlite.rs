@@ -8,9 +8,13 @@ use std::time::Duration;
 use rusqlite::config::DbConfig;
 use rusqlite::{Connection, OpenFlags};
 
-use crate::checkpoint::USUAL_WAL_BYTES;
+use crate::checkpoint::wal_bytes;
 use crate::directory::{VIEWS, beside, with_companions};
 use crate::disk_error::DiskError;
+use crate::room::DiskSpace;
+
+/// The size of a page of the databases.
+pub(crate) const PAGE_BYTES: u64 = 4096;
 
 /// How long a statement waits for another connection. Only opening and recovering can block each other: each file has one writer, and in
 /// WAL mode readers and writers do not wait for each other.
@@ -86,13 +90,18 @@ pub(crate) fn secure(connection: &Connection, path: &Path) -> Result<(), DiskErr
 }
 
 /// Fills an empty WAL with zeros up to its usual length, because a disk overwrites a file faster than it extends it. SQLite takes zeros for
-/// the end of the WAL. If the disk has no room for them, the WAL stays empty.
+/// the end of the WAL. If the disk is tight, the WAL stays empty.
 fn reserve_wal(path: &Path) -> Result<(), DiskError> {
+    let disk = DiskSpace::at(path)?;
+    if disk.is_tight() {
+        return Ok(());
+    }
+    let length = wal_bytes(disk.wal_frames()) as usize;
     let mut wal = File::options().append(true).open(beside(path, "-wal"))?;
     // Not `io::repeat`, which takes half a second for this in the unoptimised builds that tests start by the hundred.
     let block = [0; 8192];
-    let mut starts = (0..USUAL_WAL_BYTES).step_by(block.len());
-    let zeros = starts.try_for_each(|at| wal.write_all(&block[..block.len().min(USUAL_WAL_BYTES - at)]));
+    let mut starts = (0..length).step_by(block.len());
+    let zeros = starts.try_for_each(|at| wal.write_all(&block[..block.len().min(length - at)]));
     match zeros.and_then(|()| wal.sync_all()).map_err(DiskError::from) {
         Err(error) if error.is_full() => Ok(wal.set_len(0)?),
         reserved => reserved,
@@ -175,6 +184,12 @@ pub(crate) fn remove(path: &Path) -> io::Result<()> {
 pub(crate) fn size(connection: &Connection) -> Result<u64, DiskError> {
     let number = |name| connection.pragma_query_value(None, name, |row| row.get::<_, u64>(0));
     Ok(number("page_count")? * number("page_size")?)
+}
+
+/// The same without its free pages.
+pub(crate) fn used_size(connection: &Connection) -> Result<u64, DiskError> {
+    let free: u64 = connection.pragma_query_value(None, "freelist_count", |row| row.get(0))?;
+    Ok(size(connection)?.saturating_sub(free * PAGE_BYTES))
 }
 
 fn open(path: &Path, flags: OpenFlags) -> Result<Connection, DiskError> {

@@ -1,11 +1,13 @@
 use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::Ordering::Relaxed;
+use std::time::Duration;
 
 use papo_protocol::log::{ClusterId, DamageRecord, ErasableData, Index, Position, Vote};
 use papo_protocol::voters::DiskId;
 use rusqlite::Connection;
 
+use crate::ballast::Ballast;
 use crate::checkpoint::Checkpoints;
 use crate::chunk_thread::ChunkThread;
 use crate::directory::DataDir;
@@ -53,6 +55,11 @@ impl StoreThreads {
         self.dir.snapshot()
     }
 
+    /// The ballast. The store only spends it.
+    pub fn ballast(&self) -> Ballast {
+        self.dir.ballast.clone()
+    }
+
     /// Ensures that the log is on the disk as it was read. It may have been read from the page cache only, if the previous process died, or
     /// got an error, while it waited for the disk. Call this after the log was read and checked, and before telling anybody what is
     /// stored here.
@@ -65,7 +72,7 @@ impl StoreThreads {
     pub fn secure_log(&self, erased: &[ErasableData]) -> Result<(), OpenError> {
         let path = self.dir.log();
         let secured = sqlite::open_writable(&path, Durability::Synced).and_then(|mut connection| {
-            let chunks = self.erase(&mut connection, erased)?;
+            let chunks = self.erase_in_parts(&mut connection, erased)?;
             sqlite::secure(&connection, &path)?;
             // The previous process may have ended just after it had replaced the file.
             self.dir.sync()?;
@@ -88,6 +95,28 @@ impl StoreThreads {
                 }
             })
             .map_err(|error| OpenError::new(&path, &error))
+    }
+
+    /// Keeps the WAL short, and spends the ballast if the disk is full, because nothing is served before this is done.
+    fn erase_in_parts(
+        &self,
+        connection: &mut Connection,
+        erased: &[ErasableData],
+    ) -> Result<Vec<Position>, DiskError> {
+        let mut chunks = Vec::new();
+        for part in erased.chunks(self.dir.space().erasures_at_once()) {
+            loop {
+                match sqlite::try_empty_wal(connection, Duration::ZERO) {
+                    Err(error) if !error.is_full() => return Err(error),
+                    _ => {}
+                }
+                match self.erase(connection, part) {
+                    Err(error) if error.is_full() && self.dir.ballast.give_way_anyway() => {}
+                    erased => break chunks.extend(erased?),
+                }
+            }
+        }
+        Ok(chunks)
     }
 
     /// Returns the chunks whose files must go. What is on a damaged page is left to the writer.
@@ -149,6 +178,7 @@ impl Store {
     pub fn open_or_salvage(dir: impl AsRef<Path>) -> Result<Self, OpenError> {
         let dir = DataDir::claim(dir.as_ref())?;
         let explain = |error| OpenError::new(&dir.log(), &error);
+        dir.ballast.make_room_to_start();
         salvage::finish(&dir).map_err(explain)?;
         match Self::open_claimed(Arc::clone(&dir)) {
             Err(OpenError::Corrupt { path, detail }) if dir.log().exists() => {

@@ -161,11 +161,13 @@ groups:
     rules:
       # To practise, run the drill `disk-full`, with a `--max-fill` of at least the free MiB.
       - alert: PapoDiskFull
-        expr: max by (pod) (papo_servidor_disk_full{namespace="%NAMESPACE%",pod=~"%FULLNAME%-servidor-.+"}) == 1
+        expr: |-
+          max by (pod) (papo_servidor_disk_full{namespace="%NAMESPACE%",pod=~"%FULLNAME%-servidor-.+"}) == 1
+            or max by (pod) (papo_servidor_disk_reserve{namespace="%NAMESPACE%",pod=~"%FULLNAME%-servidor-.+"}) == 1
         labels: {severity: critical}
         annotations:
           summary: "The disk of {{ $labels.pod }} is full"
-          description: It acknowledges nothing any more. What was acknowledged is safe. If a majority is full, nothing can be written.
+          description: At most its reserve is left. What was acknowledged is safe. If a majority is full, nothing can be added until something is deleted.
           runbook_url: "%RUNBOOKS%/troubleshooting.md#papodiskfull"
       # To practise, run the drill `disk-full` with `--duration 6m`.
       - alert: PapoDiskFillsUp

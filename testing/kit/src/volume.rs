@@ -137,7 +137,7 @@ fn run<'a>(program: &str, arguments: impl IntoIterator<Item = &'a OsStr>, path: 
     Err(io::Error::other(String::from_utf8_lossy(&ran.stderr).trim().to_owned()))
 }
 
-/// Copies a directory with everything in it.
+/// Copies a directory with everything in it but a servidor's ballast, which fits only the disk that it was made for.
 pub fn copy(from: &Path, to: &Path) -> io::Result<()> {
     fs::create_dir_all(to)?;
     for file in fs::read_dir(from)? {
@@ -145,7 +145,7 @@ pub fn copy(from: &Path, to: &Path) -> io::Result<()> {
         let to = to.join(file.file_name());
         if file.file_type()?.is_dir() {
             copy(&file.path(), &to)?;
-        } else {
+        } else if file.file_name() != "ballast" {
             fs::copy(file.path(), to)?;
         }
     }

@@ -203,7 +203,7 @@ impl Accounts {
     }
 
     /// Whether the user is an administrator.
-    pub(crate) fn is_admin(&self, user: Index) -> bool {
+    pub fn is_admin(&self, user: Index) -> bool {
         self.role(user) != Role::Member
     }
 

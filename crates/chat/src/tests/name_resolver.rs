@@ -1,7 +1,7 @@
 //! The coordinator gives each name exactly one id, in any spelling, even while little of the log is applied.
 
 use papo_protocol::log::{Index, Name, NameKind, NameRef, Payload};
-use papo_protocol::operation::CreateBot;
+use papo_protocol::operation::{CreateBot, SendToChannel};
 use proptest::prelude::*;
 
 use super::support::{any_log_of, any_payload, any_user, name, replay, salt};
@@ -36,6 +36,14 @@ fn a_new_author_does_not_share_an_id_with_the_bot_that_they_ask_for() {
     names.resolve(&state, 1, Some(&name("ana")), bot, salt(1));
     let ids = ["ana", "robo"].map(|user| names.id_of(&state, NameKind::User, &name(user)));
     assert_eq!(ids, [Some(1), None]);
+}
+
+#[test]
+fn a_message_to_a_name_that_nothing_has_enters_the_log_without_its_text() {
+    let (state, mut names) = (ChatState::new(), NameResolver::default());
+    let message = Payload::Chat(SendToChannel::new(NameRef::from(name("missing")), "oi".into()).into());
+    let (_, logged) = resolve(&mut names, &state, &name("ana"), message);
+    assert_eq!(logged.operation().and_then(|it| it.text()).map(|text| text.as_str()), Some(None));
 }
 
 proptest! {

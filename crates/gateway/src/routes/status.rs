@@ -52,7 +52,11 @@ pub(super) fn of(reason: Reason) -> StatusCode {
             StatusCode::PAYLOAD_TOO_LARGE
         }
         Reason::Refused(
-            Refusal::ChatQuota | Refusal::NoRoom | Refusal::TooManyFiles | Refusal::NamesFull,
+            Refusal::ChatQuota
+            | Refusal::NoRoom
+            | Refusal::DiskFull
+            | Refusal::TooManyFiles
+            | Refusal::NamesFull,
         ) => StatusCode::INSUFFICIENT_STORAGE,
         Reason::RateLimited | Reason::Refused(Refusal::TooManyCodes) => StatusCode::TOO_MANY_REQUESTS,
         Reason::Refused(Refusal::Bug) => StatusCode::INTERNAL_SERVER_ERROR,

@@ -8,13 +8,15 @@ use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 
 use papo_service::{Failure, keys};
-use rustix::fs::{FlockOperation, flock};
+use rustix::fs::{FlockOperation, flock, fstatvfs};
 use serde::Serialize;
 
 use super::system::servidor_name;
 
 /// A log longer than this is rotated.
 const LONG_LOG: u64 = 16 << 20;
+/// So is one that takes more than this part of a small disk, whose end the servidores need.
+const DISK_SHARE: u64 = 256;
 /// How many bytes at the end of a log are searched for its last lines.
 const TAIL: u64 = 8 << 10;
 /// How many last lines of a log are searched for a failure. The next start may have added some.
@@ -134,7 +136,9 @@ impl Home {
     /// Moves the lines of a long log to `NAME.log.1`. They are copied, since the process keeps its file open.
     pub(super) fn rotate_log(&self, name: &str) -> io::Result<()> {
         let path = self.log_path(name);
-        if fs::metadata(&path).is_ok_and(|log| log.len() > LONG_LOG) {
+        let share =
+            fstatvfs(&self.folder).map_or(LONG_LOG, |disk| disk.f_blocks * disk.f_frsize / DISK_SHARE);
+        if fs::metadata(&path).is_ok_and(|log| log.len() > share.clamp(16 * TAIL, LONG_LOG)) {
             fs::copy(&path, path.with_extension("log.1"))?;
             OpenOptions::new().write(true).open(path)?.set_len(0)?;
         }

@@ -43,6 +43,8 @@ pub(super) struct Supervisor<'a> {
     next_log_check: Instant,
     /// Whether the chat has answered, which shows that it exists.
     has_answered: bool,
+    /// Whether `processes.json` lacks a process.
+    is_list_outdated: bool,
 }
 
 #[derive(Debug)]
@@ -72,6 +74,7 @@ impl<'a> Supervisor<'a> {
             grace,
             next_log_check: Instant::now(),
             has_answered: false,
+            is_list_outdated: false,
         };
         supervisor.add(programs)?;
         Ok(supervisor)
@@ -249,7 +252,6 @@ impl<'a> Supervisor<'a> {
 
     /// Starts the services whose pause is over.
     fn start_due(&mut self, now: Instant) -> Result<(), Failure> {
-        let mut started = false;
         for at in 0..self.services.len() {
             let Service { state, program, .. } = &self.services[at];
             if matches!(state, State::Pausing { until } if *until <= now) && self.may_start(&program.name) {
@@ -258,10 +260,18 @@ impl<'a> Supervisor<'a> {
                 let log = self.home.log(&service.program.name).map_err(failed)?;
                 let child = Child::service(&service.program, log).map_err(failed)?;
                 service.state = State::Running { child, since: now };
-                started = true;
+                self.is_list_outdated = true;
             }
         }
-        if started { Ok(self.home.write_processes(&self.running())?) } else { Ok(()) }
+        if self.is_list_outdated {
+            match self.home.write_processes(&self.running()) {
+                Ok(()) => self.is_list_outdated = false,
+                // The chat must start even so, and the servidores make some room.
+                Err(error) if error.kind() == io::ErrorKind::StorageFull => {}
+                Err(error) => return Err(error.into()),
+            }
+        }
+        Ok(())
     }
 
     fn running(&self) -> Vec<RunningProcess> {

@@ -37,6 +37,7 @@ Kinds of problems, which fail --check:
   keys_refused     Other services refuse a servidor's keys
   diverged         Two servidores belong to different chats, or differ at the same entry
   disk_full        A servidor's disk is full
+  disk_reserve     A servidor's disk has only the reserve for logging in and deleting
   disk_fills_up    The chat has taken 85% of the room that it can get on a disk
   texts_lost       No servidor has the texts of some entries. `entries` has the first 20
   files_lost       Some files have no good copy. `files` has the ids of the first 20

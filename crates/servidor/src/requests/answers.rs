@@ -18,6 +18,7 @@ use papo_status::Flaw;
 use papo_store::{Records, Since, TimelinePage};
 
 use super::About;
+use crate::room::Room;
 
 /// For how long the status names a refusal of keys. Services that are refused try again every second.
 const RECENT_REFUSALS: Duration = Duration::from_secs(10);
@@ -154,6 +155,7 @@ pub(super) fn details(now: Now, replica: &Replica, live: &Live, about: &About) -
     details.files = about.files.clone();
     details.log = about.log.clone();
     details.disk_full = about.is_disk_full;
+    details.disk_reserve = about.disk.last().is_some_and(|disk| Room::of(disk).is_used_up());
     details.folder_gone = about.is_folder_gone;
     details.set_aside = about.was_set_aside && chat.last_applied() == 0;
     details.places = chat.administration.archive_places().map(str::to_owned).collect();

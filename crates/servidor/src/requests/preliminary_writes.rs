@@ -6,6 +6,7 @@ use papo_protocol::clock::Now;
 use papo_protocol::wire::reply::Reason;
 use papo_protocol::{Outcome, Refusal};
 
+use super::reserve::Admission;
 use super::{ClientRequests, Outgoing};
 use crate::bugs::{BUG, contain};
 
@@ -15,7 +16,7 @@ const MOST_REPEATS: usize = 2;
 impl<B> ClientRequests<B> {
     /// The core answers under `answer_to`. If that is the request's own token, the request waits.
     ///
-    /// Returns the answer to the request if the preliminary write has met a bug.
+    /// Returns the answer to the request if the preliminary write has met a bug, or finds no room.
     pub(super) fn log_preliminary(
         &mut self,
         now: Now,
@@ -39,6 +40,12 @@ impl<B> ClientRequests<B> {
             {
                 tracing::error!(%service, "a request keeps writing the same entry: report this bug");
                 return self.answer(now, replica, token, Err(BUG));
+            }
+            let asked = (token, pending.deadline);
+            match self.reserve.admit(now.instant, replica, &pending.request, &write, asked) {
+                // It is small, and the write that follows it waits.
+                Admission::Now | Admission::Later => {}
+                Admission::Refused => return self.refuse_for_room(now, replica, token),
             }
             pending.preliminaries.push(write.payload.clone());
         }

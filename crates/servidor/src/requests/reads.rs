@@ -19,6 +19,7 @@ use papo_store::{PageQuery, ReadError, RecordsQuery, SinceQuery};
 
 use super::devices::Finished;
 use super::passwords::{Made, Target, Work};
+use super::reserve::Admission;
 use super::{ClientRequests, Hashed, Hashing, Origin, Outgoing, Pending, answers, audit, health, offers};
 use crate::bugs::{BUG, contain};
 use crate::lookup::{Found, Lookup, Material, Read, ReadDone};
@@ -163,6 +164,12 @@ impl<B> ClientRequests<B> {
             }
             Ok(Step::Status) => return self.tell_status(now, replica, token),
             Ok(Step::Answer(answer)) => {
+                // After a write of its own, the request was counted, and a refusal would be false.
+                let has_written = outcome.is_some() || request.has_had_preliminary_write;
+                if !has_written && !self.reserve.allows_answer(now.instant, replica.chat(), request, &answer)
+                {
+                    return self.refuse_for_room(now, replica, token);
+                }
                 let Pending { origin, request, .. } = self.pending.remove(&token)?;
                 let answer = self.check_login(now, replica, &request).map(|()| exchanged.restore(answer));
                 let finished = Finished { origin, answer, index: None };
@@ -250,6 +257,16 @@ impl<B> ClientRequests<B> {
         if !is_chunk && let Some(refused) = self.refuse_beyond_quota(now, replica, token) {
             return Some(refused);
         }
+        self.order_within_quota(now, replica, token)
+    }
+
+    /// Has the core order a write that its account has room for, once the disks have room too.
+    pub(super) fn order_within_quota(
+        &mut self,
+        now: Now,
+        replica: &mut Replica,
+        token: RequestToken,
+    ) -> Option<Outgoing<B>> {
         let Pending { request, fallback, deadline, .. } = self.pending.get_mut(&token)?;
         let (salt, is_online) =
             (self.submitter.salt(), &|user| self.live.online.is_online(user, now.instant));
@@ -258,6 +275,11 @@ impl<B> ClientRequests<B> {
             request.write_request(replica.chat(), fallback, salt, is_online).expect("only writes are ordered")
         });
         let Ok(write) = write else { return self.answer(now, replica, token, Err(BUG)) };
+        match self.reserve.admit(now.instant, replica, request, &write, (token, *deadline)) {
+            Admission::Now => {}
+            Admission::Later => return self.hold_write(now, replica, token, &write),
+            Admission::Refused => return self.refuse_for_room(now, replica, token),
+        }
         let (deadline, request) = (*deadline, ClientRequest::Write(Box::new(write)));
         let input = Input::Request(replica::ReplicaRequest { token, deadline, request });
         Activity::Request(service.as_str()).run(|| replica.handle(now, input));
@@ -383,6 +405,7 @@ impl<B> ClientRequests<B> {
             && self.searches.is_empty()
             && self.passwords.is_empty()
             && self.transfers.is_idle()
+            && !self.is_holding_writes()
             && self.storage.gets.is_empty()
     }
 

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use papo_access::{Route, Step};
+use papo_access::{Received, Route, Step};
 use papo_chat::replica::{Answer as Verdict, ClientRequest, Input, Replica, ReplicaRequest, RequestToken};
 use papo_protocol::clock::Now;
 use papo_protocol::log::{Index, RequestId, WriteRequest};
@@ -15,6 +15,7 @@ use papo_protocol::wire::request::Body;
 use papo_protocol::wire::{Service, series};
 use papo_protocol::{Operation, Outcome};
 
+use super::reserve::Admission;
 use super::{ClientRequests, Origin, Outgoing};
 use crate::bugs::{contain, decode_request};
 
@@ -51,10 +52,16 @@ impl<B> ClientRequests<B> {
         let (first, mut writes) = (unused + 1, Vec::new());
         let waiting: usize = self.series.values().map(|series| series.open).sum();
         for payload in requests.iter().take(MOST_WAITING.saturating_sub(waiting)) {
-            let Some((service, write)) = self.write_of(now, replica, dispatch, payload) else { break };
-            let (token, request) = (self.submitter.token(), ClientRequest::Write(Box::new(write)));
+            let Some((received, write)) = self.write_of(now, replica, dispatch, payload) else { break };
+            let token = self.submitter.token();
+            if self.reserve.admit(now.instant, replica, &received, &write, (token, deadline))
+                != Admission::Now
+            {
+                break;
+            }
+            let request = ClientRequest::Write(Box::new(write));
             replica.handle(now, Input::Request(ReplicaRequest { token, deadline, request }));
-            writes.push((service, None));
+            writes.push((received.service(), None));
         }
         let series = Series { origin, open: writes.len(), writes };
         if series.open == 0 {
@@ -72,7 +79,7 @@ impl<B> ClientRequests<B> {
         replica: &Replica,
         dispatch: &Dispatch,
         payload: &[u8],
-    ) -> Option<(Service, WriteRequest)> {
+    ) -> Option<(Received, WriteRequest)> {
         let (chat, mut request) = (replica.chat(), decode_request(payload)?.ok()?);
         request.arrive(chat, Route { trust: Some(dispatch.trust), flag: self.registration });
         let id = RequestId::Client(request.request_id.clone()?);
@@ -92,7 +99,7 @@ impl<B> ClientRequests<B> {
         let salt = self.submitter.salt();
         let write =
             contain("order", service, || request.write_request(chat, &id, salt, &|_| false)).ok()??;
-        (write.payload.required_version() <= chat.cluster.cluster_version()).then_some((service, write))
+        (write.payload.required_version() <= chat.cluster.cluster_version()).then_some((request, write))
     }
 
     /// Notes the core's answer, if it is to a write of a series. Returns the answer to the series after its last write.

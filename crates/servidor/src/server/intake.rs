@@ -98,6 +98,12 @@ impl<N: Net> Server<N> {
             }
             return;
         }
+        if let Some((sender, room)) = codec::decode_room(frames) {
+            if self.hears(&sender) {
+                self.rooms.peers.hear(&sender.id.name, room);
+            }
+            return;
+        }
         let received = match codec::decode(frames) {
             Ok(received) => received,
             Err(error) => return self.cannot_read(&error),

@@ -6,6 +6,7 @@ pub(crate) mod copy;
 mod open;
 pub(crate) mod readable;
 mod reader;
+pub(crate) mod repack;
 pub(crate) mod repair;
 mod row;
 pub(crate) mod salvage;

@@ -3,7 +3,8 @@
 //! **Erased words are overwritten in place**, with zeros, so that the row keeps its size. When a row shrinks or is deleted, SQLite moves
 //! its neighbours, and sometimes leaves copies of them in the unused part of a page. SQLite's `secure_delete` clears deleted data, but not
 //! those copies: a neighbour that is erased later would still be found there. Appending moves nothing. So a log whose rows keep their size
-//! holds every text once, and only [`truncate`] has to take care. A [rewrite](crate::rewrite) frees the room of the zeros.
+//! holds every text once, and only [`truncate`] and [repacking](super::repack) have to take care.
+//! A [rewrite](crate::rewrite) frees the room of the zeros.
 
 use papo_protocol::log::{EntryPlaintexts, ErasableData, Index, Position, Salt, SaltedPlaintext};
 use rusqlite::{Connection, params};
@@ -139,7 +140,7 @@ pub(crate) fn truncate(connection: &Connection, after: Index, neighbours: Index)
 }
 
 /// Replaces the words of an entry by others of the same size.
-fn put(connection: &Connection, index: Index, stored: &[u8]) -> Result<(), DiskError> {
+pub(super) fn put(connection: &Connection, index: Index, stored: &[u8]) -> Result<(), DiskError> {
     connection
         .prepare_cached("UPDATE log SET words = ?2 WHERE idx = ?1")?
         .execute(params![signed(index), stored])?;

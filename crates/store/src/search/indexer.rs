@@ -18,7 +18,6 @@ use super::build::Build;
 use super::catalog::Catalog;
 use super::segment::Header;
 use super::unreadable::Unreadable;
-use crate::directory::LOG_RESERVE;
 use crate::error::ReadError;
 use crate::views::{SavedViews, ViewsReader, ViewsSource};
 
@@ -225,7 +224,7 @@ impl Indexer {
         let last_file = last_file.filter(|row| row.value <= saved.applied).map_or(0, |row| row.index);
         let next = dirty.map(|old| (old.first, old.last)).or_else(|| self.next_gap(saved.applied, last_file));
         let Some((first, until)) = next else { return Ok(None) };
-        if views.free_bytes()? < LOG_RESERVE {
+        if !views.space()?.fits_cache(0) {
             return Err("the disk is nearly full".into());
         }
         let mut header = Header::new(first, saved.applied, saved.log);

@@ -92,6 +92,9 @@ impl SnapshotThread {
         if !are_removed || self.reporter.has_failed() || self.dir.is_gone() {
             return Ok(());
         }
+        if !self.dir.space().fits_cache(snapshot.state.len() as u64) {
+            return Err(io::ErrorKind::StorageFull.into());
+        }
         // Views that a power cut leaves behind the snapshot would need a replay of the whole log.
         match File::open(beside(&self.dir.views(), "-wal")) {
             // They are closed, and have synced all of it.

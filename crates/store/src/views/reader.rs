@@ -12,10 +12,10 @@ use super::identity::LogIdentity;
 use super::query::RecordsQuery;
 use super::read::ReadContext;
 use super::source::{Generation, SavedViews, ViewsSource};
-use crate::directory::free_bytes;
 use crate::disk_error::DiskError;
 use crate::error::ReadError;
 use crate::log::LogReader;
+use crate::room::DiskSpace;
 use crate::sqlite::open_read_only;
 
 /// The page cache of each connection, in KiB. These readers seldom need a page twice.
@@ -110,8 +110,8 @@ impl ViewsReader {
     }
 
     /// The space that is left on the disk.
-    pub(crate) fn free_bytes(&self) -> io::Result<u64> {
-        free_bytes(&self.path)
+    pub(crate) fn space(&self) -> io::Result<DiskSpace> {
+        DiskSpace::at(&self.path)
     }
 
     fn context<'a>(&'a self, SavedViews { applied, erased, .. }: &'a SavedViews) -> ReadContext<'a> {

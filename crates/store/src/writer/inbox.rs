@@ -16,6 +16,8 @@ pub(super) enum Job {
 #[derive(Debug, Default)]
 pub(super) struct QueuedWrites {
     pub(super) writes: Vec<DiskWrite>,
+    /// The id of each write, until they are taken.
+    ids: Vec<u64>,
     /// The id of the last write.
     pub(super) up_to: u64,
     pub(super) peers: Option<Vec<(String, String)>>,
@@ -30,14 +32,16 @@ pub(super) struct Inbox {
     jobs: Receiver<Job>,
     waiting: QueuedWrites,
     closed: bool,
+    /// An erasure is small here, but all pages that it changes wait in memory, and then in the WAL.
+    most_erasures: usize,
 }
 
 impl Inbox {
-    pub(super) fn new(jobs: Receiver<Job>) -> Self {
-        Self { jobs, waiting: QueuedWrites::default(), closed: false }
+    pub(super) fn new(jobs: Receiver<Job>, most_erasures: usize) -> Self {
+        Self { jobs, waiting: QueuedWrites::default(), closed: false, most_erasures }
     }
 
-    /// Waits until there is something to do, or for at most `patience`, and returns everything that is queued. `None` means that the
+    /// Waits until there is something to do, or for at most `patience`, and returns what is queued. `None` means that the
     /// queue is closed and empty.
     pub(super) fn next(&mut self, patience: Duration) -> Option<QueuedWrites> {
         while self.waiting.writes.is_empty() && self.waiting.rewrite_until.is_none() {
@@ -52,7 +56,8 @@ impl Inbox {
                 Err(TryRecvError::Disconnected) => self.closed = true,
             }
         }
-        let taken = std::mem::take(&mut self.waiting);
+        let mut taken = std::mem::take(&mut self.waiting);
+        self.waiting = taken.split_after_erasures(self.most_erasures);
         (!self.closed || !taken.is_empty()).then_some(taken)
     }
 
@@ -95,10 +100,20 @@ impl QueuedWrites {
         self.writes.iter().any(|write| matches!(write, DiskWrite::Erase(_) | DiskWrite::Repair(_)))
     }
 
+    /// Keeps so many erasures, and returns the writes from the next one on.
+    fn split_after_erasures(&mut self, count: usize) -> Self {
+        let mut erasures =
+            (0..self.writes.len()).filter(|at| matches!(self.writes[*at], DiskWrite::Erase(_)));
+        let Some(at) = erasures.nth(count) else { return Self::default() };
+        let up_to = std::mem::replace(&mut self.up_to, self.ids[at - 1]);
+        Self { writes: self.writes.split_off(at), ids: self.ids.split_off(at), up_to, ..Self::default() }
+    }
+
     fn add(&mut self, job: Job) {
         match job {
             Job::Write { id, write } => {
                 self.writes.push(write);
+                self.ids.push(id);
                 self.up_to = id;
             }
             Job::Peers(peers) => self.peers = Some(peers),

@@ -10,7 +10,7 @@
 //! transaction. Nothing of it was reported, and nothing depends on it. The pages written so far are beyond the end of the WAL, where the
 //! next attempt overwrites them. So every retry is like a first attempt, with its own fsync of newly written data. If only the *fsync*
 //! finds that the disk is full (delayed allocation, network file systems), SQLite reports an I/O error, which ends the process like any
-//! other.
+//! other. If the chat depends on this disk, the thread gives up the room of the WAL and then the [ballast](crate::Ballast) before it stalls.
 //!
 //! **Nor does a folder that is gone**, because the open files may be the last copy of the chat. The thread checks the path between each
 //! fsync and its report, and while it is idle. It then waits until the path leads to its files again.
@@ -46,7 +46,7 @@ pub struct Writer {
 impl Writer {
     pub(crate) fn start(thread: WriterThread) -> std::io::Result<Self> {
         let (queue, jobs) = channel();
-        let inbox = Inbox::new(jobs);
+        let inbox = Inbox::new(jobs, thread.dir.space().erasures_at_once());
         let rewrite_status = Arc::clone(&thread.rewriter.published);
         let thread =
             std::thread::Builder::new().name("store-writer".to_owned()).spawn(move || thread.run(inbox))?;

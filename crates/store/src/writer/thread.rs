@@ -44,7 +44,7 @@ pub(crate) struct WriterThread {
     reporter: Reporter,
     path: PathBuf,
     /// Keeps the directory locked while the thread is running.
-    dir: Arc<DataDir>,
+    pub(super) dir: Arc<DataDir>,
 }
 
 /// The thread must end, and has reported why.
@@ -185,7 +185,7 @@ impl WriterThread {
 
     fn store(&mut self, mut taken: QueuedWrites, inbox: &mut Inbox) -> Result<(), End> {
         taken.peers = taken.peers.filter(|peers| *peers != self.peers);
-        let mut stalled = false;
+        let (mut stalled, mut has_emptied_wal) = (false, false);
         while !self.reporter.has_failed() {
             let began = Instant::now();
             let committed = self.write_chunks(&taken, inbox)?.and_then(|()| self.commit(&taken));
@@ -205,6 +205,9 @@ impl WriterThread {
                     return Ok(());
                 }
                 Err(error) if error.is_full() => {
+                    if self.make_room(&mut has_emptied_wal)? {
+                        continue;
+                    }
                     self.stall(&mut stalled, &error);
                     if inbox.pause(ROOM_CHECK) {
                         continue;
@@ -228,6 +231,21 @@ impl WriterThread {
             return self.stored(taken, &zeroed, took);
         }
         Err(End)
+    }
+
+    /// Gives up room that this servidor holds, if the chat depends on its disk. Returns whether another attempt is worthwhile at once.
+    fn make_room(&mut self, has_emptied_wal: &mut bool) -> Result<bool, End> {
+        if !self.dir.ballast.is_needed() {
+            return Ok(false);
+        }
+        // In turns, because the ballast may be what lets a checkpoint succeed.
+        if std::mem::take(has_emptied_wal) {
+            return Ok(self.dir.ballast.give_way());
+        }
+        *has_emptied_wal = true;
+        let log = self.log.get();
+        log.checkpoints.give_room_back(&log.connection).map_err(|error| self.fail(error))?;
+        Ok(true)
     }
 
     fn report_damage(

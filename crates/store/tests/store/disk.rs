@@ -12,8 +12,9 @@ use std::time::Duration;
 
 use papo_chat::ViewUpdate;
 use papo_protocol::Timeline;
-use papo_protocol::log::{DiskWrite, Index};
-use papo_store::{DiskErrorKind, OpenError, PageQuery, Store, StoreEvent};
+use papo_protocol::log::{DiskWrite, ErasableData, Index};
+use papo_store::{DiskErrorKind, OpenError, PageQuery, Store, StoreEvent, disk_usage};
+use rustix::fs::{FallocateFlags, fallocate, statvfs};
 use tempfile::TempDir;
 
 use crate::support::{self, Started, append, ask, entry, open, scan, sized_entry};
@@ -44,8 +45,21 @@ impl Disk {
 
     /// Writes a file until there is no space for a single page.
     fn fill(&self) {
-        let mut filler = fs::File::create(self.path().join("filler")).unwrap();
+        let mut filler =
+            fs::File::options().append(true).create(true).open(self.path().join("filler")).unwrap();
         while filler.write_all(&[1; 4096]).is_ok() {}
+    }
+
+    /// Takes all but so many of the free bytes at once, so that it gets none that the store gives up.
+    pub(crate) fn leave(&self, bytes: u64) {
+        let filler = fs::File::options().append(true).create(true).open(self.path().join("filler")).unwrap();
+        let end = filler.metadata().unwrap().len();
+        fallocate(filler, FallocateFlags::empty(), end, self.free() - bytes).unwrap();
+    }
+
+    pub(crate) fn free(&self) -> u64 {
+        let disk = statvfs(self.path()).unwrap();
+        disk.f_bavail * disk.f_frsize
     }
 
     pub(crate) fn make_room(&self) {
@@ -101,6 +115,43 @@ fn a_full_disk_delays_unreported_writes_until_there_is_space() {
     assert_eq!(log.last().unwrap().index, 30);
     drop((started, log));
     assert_eq!(scan(disk.path()).unwrap().len(), 30);
+}
+
+#[test]
+fn a_full_disk_gets_the_ballast_only_if_the_chat_needs_it_and_keeps_some_for_a_start() {
+    let disk = Disk::mount("8m");
+    let started = open(disk.path());
+    let ballast = started.running.ballast();
+    ballast.create().and_then(|()| ballast.refill()).unwrap();
+    disk.fill();
+    started.submit(big(0));
+    expect_stalled(&started);
+    assert_eq!(disk_usage(disk.path()).unwrap().ballast, 1 << 20);
+
+    ballast.set_needed(true);
+    assert_eq!(started.event(), StoreEvent::Recovered);
+    let mut last = 0;
+    while matches!(started.event(), StoreEvent::Durable { .. }) {
+        last += 10;
+        started.submit(big(last));
+    }
+    assert!(last >= 40, "{last} entries");
+
+    drop(started);
+    disk.fill();
+    assert_eq!(support::salvage(disk.path()).unwrap().last().index, last);
+}
+
+#[test]
+fn a_full_disk_takes_more_erasures_than_it_has_room_for_at_once() {
+    let disk = Disk::mount("16m");
+    let started = open(disk.path());
+    (0..100).for_each(|batch| started.store(big(10 * batch)));
+    disk.leave(2 << 20);
+    let ids = (1..=1000).map(|index| started.submit(DiskWrite::Erase(ErasableData::Text(index))));
+    started.wait_durable(ids.max().unwrap());
+    drop(started);
+    assert!(scan(disk.path()).unwrap().iter().all(|entry| !entry.holds(ErasableData::Text(entry.index))));
 }
 
 #[test]

@@ -13,7 +13,6 @@ use papo_chat::ViewUpdate;
 use papo_protocol::log::{DiskWrite, Entry, Epoch, ErasableData, Index, Vote};
 use papo_store::{DAMAGED, RewriteStatus, StoreEvent};
 use rusqlite::Connection;
-use rustix::fs::{FallocateFlags, fallocate, statvfs};
 
 use crate::disk::Disk;
 use crate::support::{
@@ -259,21 +258,56 @@ fn a_log_behind_a_link_is_left_alone() {
 fn a_rewrite_waits_for_room_and_gives_way_when_the_disk_fills() {
     let disk = Disk::mount("48m");
     let mut log = Log::with_erased_texts(disk.path());
-    fs::write(disk.path().join("filler"), vec![1; 12 << 20]).unwrap();
+    log.started.store(DiskWrite::Repair(vec![Arc::new(written(1, 1))]));
+    disk.leave(8 << 20);
     log.step_until(|status| status.missing_bytes > 0);
     assert!(!disk.path().join(COPY).exists());
     disk.make_room();
     log.copy_a_part();
     assert_eq!(log.status().missing_bytes, 0);
 
-    // Not `Disk::fill`, which would also take the room that the copy gives up.
-    let room = statvfs(disk.path()).unwrap();
-    let filler = fs::File::create(disk.path().join("filler")).unwrap();
-    fallocate(filler, FallocateFlags::empty(), 0, room.f_bavail * room.f_frsize).unwrap();
+    disk.leave(0);
     log.append(1, LAST, LAST + 20);
     assert_eq!(log.status().abandoned, 1);
     disk.make_room();
     log.assert_intact();
+}
+
+#[test]
+fn without_room_for_a_copy_the_log_is_compacted_in_place_and_leaves_no_trace() {
+    let disk = Disk::mount("48m");
+    let mut log = Log::with_erased_texts(disk.path());
+    let file = disk.path().join("log.db");
+    let (identity, allocated) =
+        (fs::metadata(&file).unwrap().ino(), || fs::metadata(&file).unwrap().blocks() * 512);
+    let full = allocated();
+    disk.leave(2 << 20);
+    // Each round erases rows that the one before has moved.
+    for (round, most_percent) in [(1, 85), (2, 55), (3, 20)] {
+        log.step_until(|status| status.completed == round);
+        assert!(100 * allocated() < most_percent * full, "round {round}: {} of {full} bytes", allocated());
+        assert_holds_only(&file, &log.expected);
+        disk.leave(2 << 20);
+        log.erase((round..=LAST).step_by(3));
+    }
+    assert_eq!(fs::metadata(&file).unwrap().ino(), identity);
+    log.append(1, LAST, LAST + 100);
+    log.assert_intact();
+}
+
+#[test]
+fn without_room_for_a_copy_the_rows_near_damage_stay_as_they_are() {
+    let disk = Disk::mount("48m");
+    let file = disk.path().join("log.db");
+    let damage = "UPDATE log SET time = 1 WHERE idx = 1000";
+    let log = Log::with_erased_texts(disk.path())
+        .restart(|| Connection::open(&file).unwrap().execute_batch(damage).unwrap());
+    disk.leave(2 << 20);
+    log.step_until(|status| status.completed == 1);
+    assert!(disk.free() > 2 << 20);
+    let sql = "SELECT count(*), sum(time = 1 AND idx = 1000) FROM log";
+    let counts = Connection::open(&file).unwrap().query_row(sql, [], |row| Ok((row.get(0)?, row.get(1)?)));
+    assert_eq!(counts.unwrap(), (LAST, 1));
 }
 
 #[test]

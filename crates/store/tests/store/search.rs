@@ -289,14 +289,14 @@ fn the_index_forgets_a_purged_channel_even_before_the_log_has() {
 fn without_room_for_its_replacement_an_outdated_segment_is_deleted() {
     let disk = Disk::mount("64m");
     let (mut mirror, first) = filled(Mirror::inside(disk.path(), SOON), "oi");
-    let (folder, filler) = (mirror.dir.path().join("search"), disk.path().join("filler"));
-    fs::write(&filler, vec![1; 40 << 20]).unwrap();
+    let folder = mirror.dir.path().join("search");
+    disk.leave(4 << 20);
     mirror.chat.must("ana", "delete", json!({"target": first}));
     mirror.follow(true);
     wait_until("the segment is gone", || files(&folder).is_empty());
     assert_eq!(mirror.search("bia", &word(1)).0, [first + 1]);
 
-    fs::remove_file(filler).unwrap();
+    disk.make_room();
     mirror.wait_until_it_finds(&word(1), &[first + 1]);
     assert_eq!(numbers_in(&folder).first(), Some(&1));
 }

@@ -170,7 +170,13 @@ impl Uploader {
     /// Returns the confirmed file, or `None` if a limit refused it.
     fn upload(&mut self, number: u64, bytes: &[u8]) -> Result<Option<FileId>, Failure> {
         let (name, size) = (format!("ensaio-{number}.bin"), bytes.len() as u64);
-        let limits = [Refusal::NoRoom, Refusal::AccountQuota, Refusal::ChatQuota, Refusal::FileTooLarge];
+        let limits = [
+            Refusal::NoRoom,
+            Refusal::DiskFull,
+            Refusal::AccountQuota,
+            Refusal::ChatQuota,
+            Refusal::FileTooLarge,
+        ];
         match transfer::upload(&mut |body| self.call(body), &name, size, bytes) {
             Ok(file) => {
                 self.record(Note::FileConfirmed { file, content: FileContent::of(bytes) });

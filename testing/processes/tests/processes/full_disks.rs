@@ -4,9 +4,11 @@
 use std::time::Duration;
 
 use papo_kit::cluster::{Cluster, Gateway, ProcessExit};
-use papo_kit::{PlainClient, Volume, get, until};
+use papo_kit::{PlainClient, Volume, metric, until};
 use papo_processes::Load;
 use serde_json::json;
+
+use crate::operators::operate;
 
 const LIMIT: Duration = Duration::from_secs(60);
 /// A broker must answer within 5 s. A client that waits longer than this was left without an answer.
@@ -14,10 +16,9 @@ const DEADLINE: Duration = Duration::from_secs(30);
 /// Enough for everything that a test writes, and small enough to be filled at once.
 const SIZE: u64 = 16 << 20;
 
-/// Whether a servidor's metrics say that its disk is full.
-fn is_full(cluster: &Cluster, servidor: &str) -> bool {
-    let page = get(cluster.http_port(servidor), "/metrics").expect("its pages answer");
-    page.body.lines().any(|line| line == "papo_servidor_disk_full 1")
+/// Whether a gauge of a servidor, such as `disk_full`, is 1.
+fn shows(cluster: &Cluster, servidor: &str, gauge: &str) -> bool {
+    metric(cluster.http_port(servidor), &format!("papo_servidor_{gauge}")) == Some(1.0)
 }
 
 /// Stops a servidor, and moves its data to a small disk.
@@ -31,7 +32,7 @@ fn moved_to_small_disk(cluster: &mut Cluster, servidor: &str) -> Volume {
 }
 
 #[test]
-fn one_full_disk_is_tolerated_and_two_stop_writes_until_there_is_space() {
+fn one_full_disk_is_tolerated_and_two_refuse_messages_until_there_is_space() {
     let mut cluster = Cluster::start();
     let coordinator = cluster.coordinator();
     let followers: Vec<String> =
@@ -45,33 +46,36 @@ fn one_full_disk_is_tolerated_and_two_stop_writes_until_there_is_space() {
 
     disks[0].leave(0).expect("it is ours");
     until("the first servidor says that its disk is full", LIMIT, || {
-        is_full(&cluster, &followers[0]).then_some(())
+        shows(&cluster, &followers[0], "disk_full").then_some(())
     });
     load.wait_for_more(60);
+    assert!(cluster.log_tail(&followers[0], 1000).contains("disk is full"));
 
-    disks[1].leave(0).expect("it is ours");
-    until("the second servidor says that its disk is full", LIMIT, || {
-        is_full(&cluster, &followers[1]).then_some(())
-    });
     let mut asker = PlainClient::new(cluster.port("broker-1"));
-    let login = json!({"user": "ana", "request_id": "while the disks are full"});
-    let answer = asker.ask("login", &login, DEADLINE).expect("every request is answered");
-    assert_eq!(answer.data["status"], "erro", "one disk of three is no majority: {answer:?}");
-    assert!(!answer.description().is_empty(), "{answer:?}");
+    asker.settle("login", &json!({"user": "ana"}));
+    asker.settle("channel", &json!({"user": "ana", "channel": "cheio"}));
+    disks[1].leave(0).expect("it is ours");
+    let mut attempt = 0;
+    let refused = until("one disk of three is no majority", LIMIT, || {
+        attempt += 1;
+        let message = json!({"user": "ana", "channel": "cheio", "message": "oi", "request_id": format!("full-{attempt}")});
+        let answer = asker.ask("publish", &message, DEADLINE).expect("every request is answered");
+        (!answer.is_ok() && answer.reason() == "disk_full").then_some(message)
+    });
     for follower in &followers {
-        assert!(cluster.log_tail(follower, 1000).contains("disk is full"), "{follower} does not say so");
+        assert!(shows(&cluster, follower, "disk_reserve"), "{follower} does not say so");
         assert_eq!(cluster.process(follower).ended(), None, "a full disk is waited out");
     }
 
     disks.iter().for_each(|disk| disk.relieve().expect("it is ours"));
     load.wait_for_more(60);
     until("the write that was refused succeeds under the same id", LIMIT, || {
-        asker.ask("login", &login, DEADLINE).filter(|answer| answer.is_ok())
+        asker.ask("publish", &refused, DEADLINE).filter(|answer| answer.is_ok())
     });
     for follower in &followers {
         until("it logs that there is room again", LIMIT, || {
-            let told = cluster.log_tail(follower, 1000).contains("accepts writes again");
-            (told && !is_full(&cluster, follower)).then_some(())
+            let told = cluster.log_tail(follower, 1000).contains("more than its reserve again");
+            (told && !shows(&cluster, follower, "disk_full")).then_some(())
         });
     }
     let ledger = load.finish();
@@ -89,7 +93,9 @@ fn a_servidor_starts_only_once_its_disk_is_writable() {
     for (trouble, words) in [("full", "is full"), ("read-only", "cannot be written")] {
         assert_eq!(cluster.process(&victim).terminate(), ProcessExit::Exited(0));
         match trouble {
-            "full" => disk.leave(0),
+            "full" => {
+                std::fs::remove_file(cluster.data(&victim).join("ballast")).and_then(|()| disk.leave(0))
+            }
             _ => disk.forbid_writing(),
         }
         .expect("it is ours");
@@ -112,26 +118,46 @@ fn a_servidor_starts_only_once_its_disk_is_writable() {
 }
 
 #[test]
-fn while_all_disks_are_full_people_read_over_http_and_writers_are_told_why() {
+fn while_all_disks_are_full_people_read_also_after_a_restart_and_an_administrator_frees_room() {
     let mut cluster = Cluster::start();
     let servidores = cluster.servidores();
+    for servidor in &servidores {
+        cluster.process(servidor).set_variable("PAPO_ACCOUNT_DISK_QUOTA", "0");
+    }
     let disks: Vec<_> = servidores.iter().map(|name| moved_to_small_disk(&mut cluster, name)).collect();
     let gateway = Gateway::start(&cluster, "gateway", &[]);
-    let [ana, ended] = ["ana"; 2].map(|user| gateway.session(user));
+    let [ana, ended, eva] = ["ana", "ana", "eva"].map(|user| gateway.session(user));
+    operate(&cluster, &["role", "ana", "admin"]).expect("an operator may");
     gateway.call(&ended, "logout", &json!({})).ok();
     gateway.call(&ana, "channel", &json!({"channel": "cofre", "private": true})).ok();
     let message = json!({"channel": "cofre", "message": "w".repeat(8000)});
     gateway.call(&ana, "publish", &message).ok();
+    gateway.call(&eva, "channel", &json!({"channel": "lixo"})).ok();
+    let junk = json!({"channel": "lixo", "message": "x".repeat(8000)});
+    for _ in 0..500 {
+        until("it is stored", LIMIT, || (gateway.call(&eva, "publish", &junk).status == 200).then_some(()));
+    }
 
-    disks.iter().for_each(|disk| disk.leave(0).expect("it is ours"));
-    until("a writer is told of the disks", 2 * LIMIT, || {
-        let mut answers = (0..100).map(|_| gateway.call_with(&ana, "publish", &[], &message));
-        answers.find(|it| it.status != 200)?.body["description"].as_str()?.contains("full disk").then_some(())
-    });
+    for disk in &disks {
+        disk.leave(0).expect("it is ours");
+    }
     let read = |session| gateway.call(session, "messages", &json!({"channel": "cofre", "limit": 1}));
+    let is_refused = || gateway.call(&ana, "publish", &message).refusal() == (507, "disk_full");
+    until("a writer is told of the disks", LIMIT, || is_refused().then_some(()));
     assert_eq!(read(&ana).ok()["messages"][0]["user"], "ana");
     assert_eq!(read(&ended).status, 401);
 
-    disks.iter().for_each(|disk| disk.relieve().expect("it is ours"));
-    gateway.call(&ana, "publish", &message).ok();
+    for (servidor, disk) in servidores.iter().zip(&disks) {
+        assert_eq!(cluster.process(servidor).terminate(), ProcessExit::Exited(0));
+        disk.leave(0).expect("it is ours");
+    }
+    cluster.start_all();
+    assert_eq!(read(&ana).ok()["messages"][0]["user"], "ana");
+    assert!(is_refused());
+
+    let admin = gateway.session("ana");
+    gateway.call(&admin, "deactivate", &json!({"user": "eva"})).ok();
+    gateway.call(&admin, "delete_channel", &json!({"channel": "lixo"})).ok();
+    until("writing resumes", LIMIT, || (gateway.call(&ana, "publish", &message).status == 200).then_some(()));
+    cluster.assert_alike();
 }

@@ -119,9 +119,11 @@ impl From<Refused> for Error {
                     "restricted_action"
                 }
                 Refusal::FileTooLarge => "file_upload_size_restricted",
-                Refusal::AccountQuota | Refusal::ChatQuota | Refusal::NoRoom | Refusal::DiskQuota => {
-                    "storage_limit_reached"
-                }
+                Refusal::AccountQuota
+                | Refusal::ChatQuota
+                | Refusal::NoRoom
+                | Refusal::DiskFull
+                | Refusal::DiskQuota => "storage_limit_reached",
                 Refusal::WriteQuota => "message_limit_exceeded",
                 other => other.as_str(),
             },

@@ -180,6 +180,11 @@ impl OperationHandler for SetBotSettings {
             "uma lista de eventos que `apps` informa em `subscriptions`, como `app_mention` e `message.im`",
             "a list of events that `apps` names in `subscriptions`, such as `app_mention` and `message.im`",
         )?;
+        if let Some(events) = &mut keys.events {
+            // Nothing erases the list, not even if the write is refused.
+            let mut seen = BTreeSet::new();
+            events.retain(|event| seen.insert(event.clone()));
+        }
         require(
             Prompt::are_valid(&keys.prompts),
             "prompts",

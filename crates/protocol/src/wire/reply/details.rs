@@ -13,6 +13,9 @@ pub struct StatusDetails {
     pub serving: bool,
     /// Whether its log has no room to grow.
     pub disk_full: bool,
+    /// Whether its disk has only the reserve left, which is for logging in and deleting.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub disk_reserve: bool,
     /// The places to which its log says that the chat is archived.
     pub places: Vec<String>,
     /// Those of them that only the original of this restored chat has written to.

@@ -8,7 +8,8 @@ use papo_protocol::FileId;
 use papo_protocol::log::Blob;
 
 use super::samples::{messages, senders};
-use crate::codec::{VERSION, decode, decode_mending, encode, encode_mending};
+use crate::codec::{VERSION, decode, decode_mending, decode_room, encode, encode_mending, encode_room};
+use crate::room::Room;
 
 #[test]
 fn messages_are_encoded_as_in_earlier_releases() {
@@ -50,4 +51,22 @@ fn messages_about_chunks_are_encoded_as_in_earlier_releases() {
         (name.to_owned(), frames.concat())
     });
     papo_fuzz::golden(&Path::new(env!("CARGO_MANIFEST_DIR")).join("golden/mending.txt"), &encoded);
+}
+
+#[test]
+fn the_room_on_a_disk_is_encoded_as_in_earlier_releases() {
+    let rooms = [
+        ("last", Room::Last),
+        ("scarce", Room::Scarce),
+        ("reserve", Room::Reserve),
+        ("limited", Room::Limited(1 << 20)),
+        ("plenty", Room::Plenty),
+    ];
+    let sender = senders()[1].1.clone();
+    let encoded = rooms.map(|(name, room)| {
+        let frames = encode_room(&sender, room);
+        assert_eq!(decode_room(&frames), Some((sender.clone(), room)));
+        (name.to_owned(), frames.concat())
+    });
+    papo_fuzz::golden(&Path::new(env!("CARGO_MANIFEST_DIR")).join("golden/room.txt"), &encoded);
 }

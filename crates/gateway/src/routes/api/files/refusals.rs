@@ -26,6 +26,7 @@ pub(super) const fn is_limit(reason: Reason) -> bool {
                 | Refusal::ChatQuota
                 | Refusal::NoRoom
                 | Refusal::DiskQuota
+                | Refusal::DiskFull
         )
     )
 }
