@@ -50,7 +50,13 @@ pub(crate) fn measure(bench: &Bench) -> Result<Growth, Failure> {
 fn rank(bench: &Bench, samples: &Samples, programs: Option<&Path>) -> Result<Ranking, Failure> {
     let people = usize::from(bench.settings.people);
     let failure = OnceLock::new();
-    let go_on = || if failure.get().is_some() { Err(Failure::failed("the other team has failed")) } else { bench.go_on() };
+    let go_on = || {
+        if failure.get().is_some() {
+            Err(Failure::failed("the other team has failed"))
+        } else {
+            bench.go_on()
+        }
+    };
     let rows_of = |people| {
         let rows = measure_team(bench, samples, programs, people, &go_on);
         rows.map_err(|error| drop(failure.set(error))).unwrap_or_default()
