@@ -30,6 +30,7 @@ mod full_disks;
 mod gateway_capacity;
 mod gateway_http;
 mod gateways;
+mod greedy_member;
 mod growth;
 mod guests;
 mod handles;
