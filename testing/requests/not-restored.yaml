@@ -46,6 +46,9 @@
 - storage.account_used
 - storage.accounts
 - storage.chat_used
+# Those uploads count as use too. So do recent writes and invitations into channels, for which an import charges nobody.
+- storage.usage
+- storage.heaviest
 # This only stops a gateway that is fetching a preview, and none fetches one for a restored message.
 - previews.declined
 
