@@ -170,6 +170,8 @@ fn note_holdings(chat: &mut ChatState, payer: Index, operation: &Operation, cont
             usage.hold(payer, (index, Holding::Reference), bytes_of(Holding::Reference, operation));
             Some(hook.name.id(index))
         }
+        // A backup has no text of one that was sent or withdrawn, and nothing would release it.
+        (_, Operation::ScheduleMessage(schedule)) => schedule.0.message.as_ref().map(|_| index),
         // These are also accepted if the name was there before.
         (Holding::Channel | Holding::Title, _) => channels.channel_names().has(index).then_some(index),
         (Holding::Handle, _) => accounts.is_handle(index).then_some(index),

@@ -18,6 +18,7 @@ fn bench(dir: &Path, more: &[&str]) -> Command {
     command
         .args(["--clients=1", "--duration=1s", "--messages=1000", "--pages=5", "--file-size=2"])
         .args(["--accounts=100", "--play=1s", "--timed=3", "--bots=3", "--rounds=1"])
+        .args(["--people=20", "--requests=lookup"])
         .args(more);
     command
 }
@@ -81,6 +82,7 @@ fn all_measurements_are_printed_as_a_table_and_as_json() {
         "/company/whole/work/delete_message/p50_ms",
         "/company/whole/to_everybody/p99_ms",
         "/company/whole/memory/gateway-2",
+        "/growth/current/rows/0/large/answer_bytes",
         "/history/p99_ms",
         "/messages/p99_ms",
         "/unread/p99_ms",

@@ -304,3 +304,13 @@ fn the_counts_are_those_of_the_chat_whatever_has_happened() {
         assert_eq!(sum(|usage| usage.files) as u64, chat.state.files.file_usage().files, "{seed}");
     }
 }
+
+#[test]
+fn a_scheduled_message_that_a_backup_has_without_its_text_holds_nothing() {
+    let mut chat = office();
+    let before = used(&chat, "ana").memory;
+    let keys = json!({"channel": "geral", "at": "2025-11-10T12:00:00.000000Z"});
+    let textless = Operation::read("schedule", keys).expect("its keys").expect("an operation");
+    chat.append(Some(&name("ana")), true, None, textless.into()).expect("it is stored");
+    assert_eq!(used(&chat, "ana").memory, before);
+}
