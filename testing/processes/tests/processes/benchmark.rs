@@ -82,7 +82,6 @@ fn all_measurements_are_printed_as_a_table_and_as_json() {
         "/company/whole/work/delete_message/p50_ms",
         "/company/whole/to_everybody/p99_ms",
         "/company/whole/memory/gateway-2",
-        "/growth/current/rows/0/large/answer_bytes",
         "/history/p99_ms",
         "/messages/p99_ms",
         "/unread/p99_ms",
@@ -137,6 +136,9 @@ fn all_measurements_are_printed_as_a_table_and_as_json() {
         positive(pointer);
     }
     assert!(report["idle"]["broker-1"].is_number(), "{report:#}");
+    let growth = report["growth"]["current"]["rows"].as_array().expect("a list");
+    let lookup = growth.iter().find(|row| row["request"] == "lookup").expect("it is timed");
+    assert!(lookup["large"]["answer_bytes"].as_f64() > Some(0.0), "{lookup:#}");
     assert_eq!(report["bots"]["missed"], 0, "{report:#}");
     let killed: Vec<&str> = report["outages"]
         .as_array()
