@@ -94,10 +94,12 @@ test('for large channels, the chat says who could not open the original', async 
       assert.deepEqual(request, ['find_people', keys]);
       return { people: found.map((user) => ({ user })) };
     };
-    const client = { user: 'ana', people: { get: (user) => ({ guest: user === 'gil' }) }, connection: { ask } };
+    const client = { user: 'ana', people: { get: (user) => ({ guest: user === 'gil' }) }, connection: { ask }, features: { knowsFilters: true } };
     const from = large('from', isPrivate);
     assert.equal(limitOf(client, from, to, await findOutsiders(client, from, to)), expected, JSON.stringify(found));
   }
+  const duringUpgrade = { features: { knowsFilters: false } };
+  assert.equal(await findOutsiders(duringUpgrade, large('from', true), large('to', true)), undefined);
 });
 
 test('a copy silences mentions, and leaves code and addresses exact', () => {

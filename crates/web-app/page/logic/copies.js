@@ -37,11 +37,13 @@ export function limitOf({ user, people }, from, to, found) {
 
 /**
  * The details of a large channel list only some members. So the chat is asked for a reader of `to` who could not read `from`.
- * @param {Pick<import('./client.js').Client, 'connection'>} client @param {Conversation} from @param {Conversation} to
+ * @param {Pick<import('./client.js').Client, 'connection' | 'features'>} client @param {Conversation} from @param {Conversation} to
  * @returns {Promise<string[] | undefined>} at most one, or nothing if the details tell
  */
-export async function findOutsiders({ connection }, from, to) {
+export async function findOutsiders({ connection, features }, from, to) {
   if (!from.isChannel || !(from.about?.unlisted || to.about?.unlisted)) return undefined;
+  // An older servidor ignores `outside`, and answers with any member.
+  if (to.isChannel && !features.knowsFilters) return undefined;
   /** @param {object} keys @returns {Promise<string[]>} */
   const find = async (keys) => (await connection.ask('find_people', keys)).people.map((/** @type {{user: string}} */ { user }) => user);
   if (to.isChannel) return find({ channel: to.name, outside: from.name, kinds: isPublic(from) ? ['guest'] : ACTIVE, others: true, limit: 1 });
