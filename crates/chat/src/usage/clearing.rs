@@ -122,8 +122,12 @@ pub(crate) fn clear_deleted_accounts(chat: &mut ChatState, admin: Index) {
 
 /// The next deletions to log, each with its author. They wait while that is no administrator, until another one asks again.
 pub fn next_deletions(chat: &ChatState) -> Vec<(Index, Operation)> {
-    let mut open =
-        chat.usage.clearing.iter().filter(|(_, order)| chat.accounts.is_admin(order.admin)).peekable();
+    let is_due = |(deletion, order): &(&Deletion, &Order)| match **deletion {
+        // A person has taken the name of hooks that have ended.
+        Deletion::Messages(user) | Deletion::Account(user) if chat.accounts.is_person(user) => false,
+        _ => chat.accounts.is_admin(order.admin),
+    };
+    let mut open = chat.usage.clearing.iter().filter(is_due).peekable();
     let Some(kind) = open.peek().map(|(deletion, _)| discriminant(*deletion)) else { return Vec::new() };
     let batch = open.take_while(|(deletion, _)| discriminant(*deletion) == kind).take(BATCH);
     let write = |(deletion, order): (&Deletion, &Order)| {

@@ -95,6 +95,8 @@ pub(crate) fn note_in_usage(
                 totals.residue.add(entry.time, residue);
                 totals.requests.add(entry.time, 1);
             }
+        } else if let (Operation::CreateHook(hook), true) = (operation, is_accepted) {
+            chat.usage.spare((hook.name.id(entry.index), Holding::Hook));
         }
         if let (Operation::DeleteMessages(deletion), true) = (operation, is_accepted) {
             chat.usage.forgive_writes(deletion.user.id(entry.index));
@@ -158,6 +160,7 @@ fn note_holdings(chat: &mut ChatState, payer: Index, operation: &Operation, cont
         }
         // A person may take the name of hooks that have ended.
         Operation::Login(_) if accounts.is_person(context.author) => {
+            usage.spare((context.author, Holding::Hook));
             usage.release((context.author, Holding::Hook));
         }
         _ => {}
@@ -178,8 +181,12 @@ fn note_holdings(chat: &mut ChatState, payer: Index, operation: &Operation, cont
         (Holding::Member, _) => None,
         _ => Some(index),
     };
-    if let Some(id) = id {
-        usage.hold(payer, (id, holding), bytes_of(holding, operation));
+    let Some(id) = id else { return };
+    // A name for which nobody has paid so far may have the messages of an operator's hook, or of an old client.
+    let has_history = id != index && !usage.holdings.contains_key(&(id, holding));
+    usage.hold(payer, (id, holding), bytes_of(holding, operation));
+    if has_history {
+        usage.spare((id, holding));
     }
 }
 
@@ -203,11 +210,23 @@ fn note_writer(chat: &mut ChatState, payer: Index, operation: &Operation, contex
 
 impl Usage {
     /// `own` is what the use means if `user` pays for the holding.
-    fn note_use(&mut self, key @ (id, holding): (Index, Holding), user: Index, own: Writers) {
+    fn note_use(&mut self, key: (Index, Holding), user: Index, own: Writers) {
+        match self.holdings.get_mut(&key) {
+            Some(held) if held.payer == user => held.writers = held.writers.max(own),
+            Some(_) => self.spare(key),
+            None => {}
+        }
+    }
+
+    /// Keeps a holding from being cleared away, even if that has begun.
+    fn spare(&mut self, key @ (id, holding): (Index, Holding)) {
         let Some(held) = self.holdings.get_mut(&key) else { return };
-        held.writers = held.writers.max(if held.payer == user { own } else { Writers::Others });
-        if held.writers == Writers::Others && holding == Holding::Channel {
+        held.writers = Writers::Others;
+        if holding == Holding::Channel {
             self.clearing.remove(&Deletion::Channel(id));
+        } else {
+            self.clearing.remove(&Deletion::Messages(id));
+            self.clearing.remove(&Deletion::Account(id));
         }
     }
 

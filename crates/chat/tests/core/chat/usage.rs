@@ -314,3 +314,31 @@ fn a_scheduled_message_that_a_backup_has_without_its_text_holds_nothing() {
     chat.append(Some(&name("ana")), true, None, textless.into()).expect("it is stored");
     assert_eq!(used(&chat, "ana").memory, before);
 }
+
+#[test]
+fn clearing_spares_a_name_of_hooks_that_somebody_else_uses_before_or_meanwhile() {
+    let in_geral = json!({"channel": "geral", "name": "alertas"});
+    for is_operators in [true, false] {
+        let mut chat = office();
+        if is_operators {
+            let hook = Operation::read("hook", &in_geral).expect("its keys").expect("an operation");
+            let payload = chat.authorize("eva", hook).expect("it is allowed");
+            chat.append(None, false, None, payload).expect("an operator may");
+            say(&mut chat, "alertas", "geral", "disco cheio");
+        }
+        chat.must("bia", "channel", json!({"channel": "obras"}));
+        chat.must("bia", "hook", json!({"channel": "obras", "name": "alertas"}));
+        say(&mut chat, "alertas", "obras", "lixo");
+        chat.must("eva", "delete_creations", json!({"user": "bia"}));
+        if !is_operators {
+            chat.must("ana", "hook", in_geral.clone());
+            say(&mut chat, "alertas", "geral", "disco cheio");
+        }
+        clear(&mut chat);
+        assert_eq!(
+            ["disco cheio", "lixo"].map(|text| is_stored(&chat, text)),
+            [true, false],
+            "{is_operators}"
+        );
+    }
+}
