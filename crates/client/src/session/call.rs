@@ -151,6 +151,9 @@ impl<P> Call<P> {
                 retry.max(CHUNK * (1 << self.unanswered.min(3)))
             }
             _ if hashes => retry.max(HASHING),
+            // Each copy of a read is worked on again, which would keep an overloaded cluster overloaded. One dead broker and one dead
+            // servidor cost two attempts, so the delay doubles only after those.
+            Body::Read(_) => retry * (1 << self.unanswered.saturating_sub(1).min(2)),
             _ => retry,
         };
         // An unanswered attempt may still arrive.

@@ -191,6 +191,18 @@ mod tests {
     }
 
     #[test]
+    fn an_unanswered_read_is_repeated_less_and_less_often() {
+        let mut calls = StatelessCalls::default();
+        calls.add(at(0), Request::new(Body::sync(0, None, 1)), 2 * PATIENCE, OnReply(Box::new(drop)));
+        let is_sent = |millis: &u64| {
+            let attempt = calls.poll(at(*millis));
+            attempt.map(|attempt| calls.sent(at(*millis), attempt.call, Some(0))).is_some()
+        };
+        let times: Vec<_> = (0..12_000).step_by(100).filter(is_sent).collect();
+        assert_eq!(times, [0, 800, 1600, 3200, 6400, 9600]);
+    }
+
+    #[test]
     fn a_huge_request_is_sent_so_that_a_broker_refuses_it_and_keeps_the_connection() {
         let mut calls = StatelessCalls::default();
         let logout = Request::new(Body::Write(Logout::default().into()));
