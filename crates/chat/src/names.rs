@@ -114,9 +114,9 @@ impl Names {
         Some(())
     }
 
-    /// About how many bytes of memory they take.
+    /// About how many bytes of memory they take, with the indexes that find them.
     pub(super) fn memory(&self) -> u64 {
-        self.by_id.len() as u64 * 200
+        self.by_id.len() as u64 * 400
     }
 
     /// Frees a name. A later user of the name gets another id.

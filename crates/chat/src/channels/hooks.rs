@@ -18,12 +18,12 @@ impl Channels {
     }
 
     pub(crate) fn has_hook(&self, channel: Index, user: Index) -> bool {
-        self.hook_in(channel, user).is_some()
+        self.hooks_in(channel, user).next().is_some()
     }
 
-    /// The id of a token with which that account posts there.
-    pub(crate) fn hook_in(&self, channel: Index, user: Index) -> Option<u64> {
-        self.hooks.range((channel, user, 0)..=(channel, user, u64::MAX)).next().map(|(.., token)| *token)
+    /// The ids of the tokens with which that account posts there.
+    pub(crate) fn hooks_in(&self, channel: Index, user: Index) -> impl Iterator<Item = u64> {
+        self.hooks.range((channel, user, 0)..=(channel, user, u64::MAX)).map(|(.., token)| *token)
     }
 
     /// The accounts of the hooks that post to the channels which the user may read.

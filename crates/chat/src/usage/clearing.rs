@@ -67,9 +67,11 @@ impl Deletion {
 }
 
 impl Usage {
-    /// Whether the channel is being cleared away. Its deletion then needs no moderator.
-    pub(crate) fn is_clearing_channel(&self, channel: Index) -> bool {
-        self.clearing.contains_key(&Deletion::Channel(channel))
+    /// If this administrator has had the channel listed for clearing: whether it may go, since still nobody else has written in it.
+    pub(crate) fn may_clear_channel(&self, admin: Index, channel: Index) -> Option<bool> {
+        self.clearing.get(&Deletion::Channel(channel)).filter(|order| order.admin == admin)?;
+        let held = self.holdings.get(&(channel, Holding::Channel));
+        Some(held.is_none_or(|held| held.writers != Writers::Others))
     }
 }
 

@@ -1,6 +1,7 @@
 //! Counts what an entry has added, and gives back what it has erased.
 
 use papo_protocol::Operation;
+use papo_protocol::codec::encode_body;
 use papo_protocol::log::{Entry, ErasableData, Index, RequestId};
 use papo_protocol::operation::{ConversationRef, Footprint, Holding};
 
@@ -14,6 +15,8 @@ use crate::{ChatState, ViewUpdate};
 /// About what an entry takes of a disk with a short text and its rows in the views. It is the same for all, because a replay lacks
 /// erased texts.
 const ENTRY_BYTES: u64 = 512;
+/// What the log takes for an entry besides its body.
+const ROW_BYTES: u64 = 64;
 /// About what the views take for each person whom a message mentions.
 const MENTION_BYTES: u64 = 128;
 /// Deleting a shorter text frees less than the deletion takes, so it is not worth remembering who wrote it.
@@ -45,13 +48,18 @@ impl LongText {
 
 /// What the texts or the chunk of an operation take of a disk, if that is so much that erasing them gives room back.
 pub(super) fn erasable_bytes(chat: &ChatState, operation: &Operation) -> Option<u64> {
-    let (length, copies) = match operation {
+    let bytes = match operation {
         Operation::UploadChunk(chunk) if chat.files.is_in_bucket(chunk.file) => return None,
-        Operation::UploadChunk(chunk) => (u64::from(chunk.len), 1),
+        Operation::UploadChunk(chunk) => u64::from(chunk.len),
         // The search index has the words once more.
-        _ => (operation.text_bytes() as u64, 2),
+        _ => 2 * long_text_bytes(operation),
     };
-    (length >= LONG_TEXT_BYTES).then_some(length * copies)
+    (bytes >= LONG_TEXT_BYTES).then_some(bytes)
+}
+
+/// The length of an operation's texts, or 0 if they are short.
+pub(super) fn long_text_bytes(operation: &Operation) -> u64 {
+    Some(operation.text_bytes() as u64).filter(|length| *length >= LONG_TEXT_BYTES).unwrap_or(0)
 }
 
 /// The memory that single messages take. [`note_in_usage`] needs its value from before the entry.
@@ -91,7 +99,8 @@ pub(crate) fn note_in_usage(
                 let residue = memory_of_messages(chat).saturating_sub(memory_before)
                     + if is_accepted { residue_of(operation) } else { 0 };
                 let totals = chat.usage.totals_mut(payer);
-                totals.log.add(entry.time, lasting_bytes(operation));
+                totals.log.add(entry.time, lasting_bytes(entry, operation));
+                totals.texts.add(entry.time, long_text_bytes(operation));
                 totals.residue.add(entry.time, residue);
                 totals.requests.add(entry.time, 1);
             }
@@ -108,12 +117,19 @@ pub(crate) fn note_in_usage(
 }
 
 /// What an entry takes of a disk for good.
-fn lasting_bytes(operation: &Operation) -> u64 {
+fn lasting_bytes(entry: &Entry, operation: &Operation) -> u64 {
     let mentions = match operation {
-        Operation::EditMessage(edit) => edit.mentions.0.len(),
-        _ => operation.extensions().map_or(0, |extensions| extensions.mentions.0.len()),
+        Operation::EditMessage(edit) => Some(&edit.mentions),
+        _ => operation.extensions().map(|extensions| &extensions.mentions),
     };
-    ENTRY_BYTES + mentions as u64 * MENTION_BYTES
+    if let Some(mentions) = mentions {
+        return ENTRY_BYTES + mentions.0.len() as u64 * MENTION_BYTES;
+    }
+    let mut body = Vec::new();
+    encode_body(entry, &mut body);
+    let row = ROW_BYTES + body.len() as u64;
+    // Other people's messages make a bot write these, and they have no rows in the views.
+    if matches!(operation, Operation::Heard(_)) { row } else { row.max(ENTRY_BYTES) }
 }
 
 /// What an operation may leave in memory that no deletion gives back, besides the [memory of messages](memory_of_messages).
@@ -222,9 +238,8 @@ impl Usage {
     fn spare(&mut self, key @ (id, holding): (Index, Holding)) {
         let Some(held) = self.holdings.get_mut(&key) else { return };
         held.writers = Writers::Others;
-        if holding == Holding::Channel {
-            self.clearing.remove(&Deletion::Channel(id));
-        } else {
+        // The deletion of a channel may be in the log already. It stays listed, so that it is refused.
+        if holding != Holding::Channel {
             self.clearing.remove(&Deletion::Messages(id));
             self.clearing.remove(&Deletion::Account(id));
         }

@@ -78,6 +78,8 @@ struct Totals {
     residue: Fading<512>,
     /// Its requests, whose ids are remembered for a day.
     requests: Fading<24>,
+    /// The long texts that it has sent in this hour. Refused and erased ones too take room, until the log is rewritten.
+    texts: Fading<1>,
 }
 
 /// A value that follows from the lengths of texts. A replica that learned the log later lacks erased texts, so no rule may read it.

@@ -39,7 +39,7 @@ pub(super) fn payer_of(
     if !accounts.is_hook(user) {
         return Some(payer_for_bot(chat, user));
     }
-    Some(maker_of_hook(chat, user, operation).filter(|maker| pays_for_programs(chat, *maker)).unwrap_or(user))
+    Some(payer_for_hook(chat, user, operation).unwrap_or(user))
 }
 
 /// The owner of a bot, if they pay for it. Otherwise the account itself.
@@ -53,14 +53,17 @@ fn pays_for_programs(chat: &ChatState, maker: Index) -> bool {
     !chat.accounts.administers(maker) && chat.accounts.user_names().has(maker)
 }
 
-/// The hooks of several people may share a name, so the channel tells whose it is.
-fn maker_of_hook(chat: &ChatState, account: Index, operation: &Operation) -> Option<Index> {
+/// The member who has made the newest hook of that name in the channel. Entries do not say which hook has posted, and a member who copies
+/// the name of somebody else's hook must not use up that one's quotas.
+fn payer_for_hook(chat: &ChatState, account: Index, operation: &Operation) -> Option<Index> {
     let ConversationRef::Channel(channel) = operation.handler().conversation()? else { return None };
     let channel = match channel.name() {
         Some(name) => channels::id_of(chat, NameKind::Channel, name)?,
         None => channel.id(0),
     };
-    Some(chat.programs.token(chat.channels.hook_in(channel, account)?)?.author())
+    let hooks = chat.channels.hooks_in(channel, account).filter_map(|id| chat.programs.token(id));
+    let of_members = hooks.filter(|hook| pays_for_programs(chat, hook.author()));
+    of_members.max_by_key(|hook| hook.entry).map(|hook| hook.author())
 }
 
 /// What the files take of the other accounts that share their quotas with this one.

@@ -7,7 +7,7 @@ use papo_protocol::operation::{AddEmoji, Footprint, Holding};
 use papo_protocol::{Operation, Refusal};
 
 use super::Totals;
-use super::metering::erasable_bytes;
+use super::metering::{erasable_bytes, long_text_bytes};
 use super::payers::{file_bytes_of_relatives, payer_of};
 use crate::ChatState;
 use crate::handles::MAX_HANDLES;
@@ -20,7 +20,7 @@ const LONG_TEXT_MEMORY: u64 = 10;
 /// The limits of a servidor. [`Quotas::NO_LIMIT`] turns one off.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Quotas {
-    /// The bytes of an account's long texts and files.
+    /// The bytes of an account's long texts and files. It may also send no more bytes of long texts in an hour.
     pub disk: u64,
     /// The bytes of an account's holdings.
     pub memory: u64,
@@ -30,7 +30,7 @@ pub struct Quotas {
     pub residue: u64,
     /// The number of an account's recent requests. It gets a 24th of them back each hour.
     pub requests: u64,
-    /// The [memory of all names](ChatState::name_memory). Its last quarter is kept for newcomers.
+    /// The [memory of all names](ChatState::name_memory). Clients without a login get half, and the last quarter is for newcomers.
     pub names: u64,
 }
 
@@ -72,12 +72,13 @@ impl Quotas {
         let is_new_name = writer.name.is_some() && author.is_none();
         let is_newcomer = is_new_name && footprint == Footprint::Rescue;
         let names = chat.name_memory();
-        // The name of an author is kept even if the write is refused.
         let lacks_name = if is_newcomer || matches!(operation, Operation::Provision(_)) {
             names >= self.names
+        } else if is_new_name {
+            // The name of an author is kept even if the write is refused, and nobody can delete it.
+            names >= self.names / 2
         } else {
-            (is_new_name || matches!(footprint, Footprint::Holds(holding) if holding.is_name()))
-                && names >= self.names / 4 * 3
+            matches!(footprint, Footprint::Holds(holding) if holding.is_name()) && names >= self.names / 4 * 3
         };
         if lacks_name {
             return Err(Excess::Refused(Refusal::NamesFull));
@@ -91,7 +92,9 @@ impl Quotas {
         let nothing = Totals::default();
         let totals = chat.usage.totals.0.get(&payer).unwrap_or(&nothing);
         self.check_growth(chat, (payer, totals), author.unwrap_or(0), operation).map_err(Excess::Refused)?;
-        if self.writes_percent(totals, now) < 100 {
+        let texts = long_text_bytes(operation);
+        if self.writes_percent(totals, now) < 100 && (texts == 0 || totals.texts.at(now) + texts <= self.disk)
+        {
             Ok(())
         } else {
             Err(Excess::Refused(Refusal::WriteQuota))

@@ -238,7 +238,7 @@ fn the_layout_changes_only_with_the_version() {
     let found = (snapshot_of(&log).state[0], &hasher.finalize().to_hex()[..16]);
     assert_eq!(
         found,
-        (24, "00197c12af122cff"),
+        (25, "8da7cb9ebd8aae07"),
         "if the state's fields have changed since the last release, raise VERSION in replica/snapshot.rs"
     );
 }

@@ -31,7 +31,7 @@ struct Share {
 const DISK: Share = Share { part: 3, least: 4 << 20 };
 const LOG: Share = Share { part: 8, least: 2 << 20 };
 const MEMORY: Share = Share { part: 16, least: 1 << 20 };
-const NAMES: Share = Share { part: 8, least: 1 << 20 };
+const NAMES: Share = Share { part: 4, least: 2 << 20 };
 /// Of the ids from which all writes are slowed down. In a day, an account can use its allowance twice.
 const REQUESTS: Share = Share { part: 3, least: 1000 };
 

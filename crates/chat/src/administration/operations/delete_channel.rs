@@ -19,9 +19,12 @@ impl Rule for DeleteChannel {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let channel = self.channel.id(context.index);
-        let is_cleared = chat.accounts.is_admin(context.author) && chat.usage.is_clearing_channel(channel);
-        if !is_cleared && !channels::may_delete_abandoned(chat, context.author, channel) {
-            channels::require_moderator(chat, context, &self.channel)?;
+        let is_admin = chat.accounts.is_admin(context.author);
+        match chat.usage.may_clear_channel(context.author, channel).filter(|_| is_admin) {
+            Some(true) => {}
+            Some(false) => return Err(Refusal::Denied),
+            None if channels::may_delete_abandoned(chat, context.author, channel) => {}
+            None => _ = channels::require_moderator(chat, context, &self.channel)?,
         }
         // An import must not delete channels of this chat, and backups hold nothing of deleted ones.
         if context.is_imported {

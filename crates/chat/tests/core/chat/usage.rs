@@ -172,6 +172,30 @@ fn even_refused_writes_use_up_the_allowance_and_time_gives_it_back() {
 }
 
 #[test]
+fn long_lists_and_erased_long_texts_count_with_their_size() {
+    let retries: Vec<_> =
+        (0..100).map(|part| json!({"index": u32::MAX, "part": 1000 + part, "left": 3})).collect();
+    let refused = Excess::Refused(Refusal::WriteQuota);
+    let heard = |keys: Value| {
+        let quotas = Quotas { log: 51_200, ..NONE };
+        flood(&mut office(), quotas, "dora", "heard", |_| keys.clone()).0
+    };
+    assert!(heard(json!({"upto": 1, "retries": retries})) < 60);
+    assert!(heard(json!({"upto": 1})) > 400);
+
+    let (mut chat, quotas) = (office(), Quotas { disk: 20 << 10, ..NONE });
+    for _ in 0..20 {
+        assert_eq!(check(&chat, quotas, "dora", "publish", long("geral")), Ok(()));
+        let target = chat.must("dora", "publish", long("geral"));
+        chat.must("dora", "delete", json!({"target": target}));
+    }
+    assert_eq!(check(&chat, quotas, "dora", "publish", long("geral")), Err(refused));
+    assert_eq!(check(&chat, quotas, "dora", "publish", json!({"channel": "geral", "message": "oi"})), Ok(()));
+    chat.time = chat.time.plus(Duration::from_hours(1));
+    assert_eq!(check(&chat, quotas, "dora", "publish", long("geral")), Ok(()));
+}
+
+#[test]
 fn writing_and_deleting_cannot_fill_the_memory() {
     let (mut chat, quotas) = (office(), Quotas { residue: 1000, ..NONE });
     let hello = json!({"channel": "geral", "message": "oi"});
@@ -200,6 +224,21 @@ fn a_member_pays_for_their_bots_and_hooks_and_an_administrator_does_not() {
 }
 
 #[test]
+fn a_member_who_copies_the_name_of_a_hook_pays_for_it() {
+    let mut chat = team();
+    chat.invite("eva", true);
+    for number in 0..8 {
+        let channel = format!("obras{number}");
+        chat.must("bia", "channel", json!({"channel": channel}));
+        for maker in ["eva", "bia", "eva"] {
+            chat.must(maker, "hook", json!({"channel": channel, "name": "alertas"}));
+        }
+        chat.must("alertas", "publish", long(&channel));
+    }
+    assert_eq!(used(&chat, "bia").disk, 8 * 2048);
+}
+
+#[test]
 fn claiming_a_name_uses_up_nothing_of_its_owner() {
     let (mut chat, quotas) = (office(), Quotas { requests: 20, ..NONE });
     let claimed = Operation::read("publish", long("geral")).expect("its keys").expect("an operation");
@@ -212,7 +251,7 @@ fn claiming_a_name_uses_up_nothing_of_its_owner() {
 
 #[test]
 fn the_last_names_are_kept_for_newcomers() {
-    let (mut chat, quotas) = (office(), Quotas { names: 8000, ..NONE });
+    let (mut chat, quotas) = (office(), Quotas { names: 16_000, ..NONE });
     let full = Excess::Refused(Refusal::NamesFull);
     assert_eq!(
         flood(&mut chat, quotas, "ana", "channel", |number| json!({"channel": format!("c{number}")})).1,
@@ -225,6 +264,37 @@ fn the_last_names_are_kept_for_newcomers() {
     }
     assert_eq!(check(&chat, quotas, "tarde", "login", json!({})), Err(full));
     assert_eq!(check(&chat, quotas, "ana", "delete_channel", json!({"channel": "geral"})), Ok(()));
+}
+
+#[test]
+fn clients_without_a_login_leave_names_for_channels() {
+    let (mut chat, quotas) = (office(), Quotas { names: 16_000, ..NONE });
+    let hello = Operation::read("publish", json!({"channel": "geral", "message": "oi"}));
+    let hello = hello.expect("its keys").expect("an operation");
+    let is_admitted = |number: &u32| {
+        let stranger = name(&format!("estranho{number}"));
+        let writer = Writer { name: Some(&stranger), authenticated_user: None };
+        let is_admitted = quotas.check(&chat.state, chat.time, writer, &hello).is_ok();
+        if is_admitted {
+            let _refused = chat.append(Some(&stranger), false, None, hello.clone().into());
+        }
+        is_admitted
+    };
+    assert!((0..100).take_while(is_admitted).count() < 20);
+    assert_eq!(check(&chat, quotas, "ana", "channel", json!({"channel": "obras"})), Ok(()));
+}
+
+#[test]
+fn a_channel_stays_if_somebody_writes_in_it_while_its_deletion_is_on_the_way() {
+    let mut chat = office();
+    chat.must("bia", "channel", json!({"channel": "obras"}));
+    chat.must("eva", "delete_creations", json!({"user": "bia"}));
+    let [(_, deletion)] = usage::next_deletions(&chat.state).try_into().expect("she has one channel");
+    say(&mut chat, "caio", "obras", "bom dia");
+    let id = Some(RequestId::Operator("1".to_owned()));
+    assert!(chat.append(Some(&name("eva")), true, id, deletion.into()).is_err());
+    assert!(is_stored(&chat, "bom dia") && usage::next_deletions(&chat.state).is_empty());
+    chat.must("eva", "delete_channel", json!({"channel": "obras"}));
 }
 
 #[test]
@@ -272,7 +342,7 @@ fn an_administrator_clears_away_a_flood_and_spares_what_others_use() {
     clear(&mut chat);
     assert_eq!(chat.state.channels.channels().collect::<Vec<_>>(), ["geral", "cofre", "lixo7", "obras"]);
     assert_eq!(["de caio", "de alertas", "de robo"].map(|text| is_stored(&chat, text)), [true, false, false]);
-    assert_eq!(chat.state.name_memory(), names + 2 * 200);
+    assert_eq!(chat.state.name_memory(), names + 2 * 400);
     let left = used(&chat, "bia");
     assert_eq!((left.channels, left.bots, left.files, left.disk, left.clearing), (2, 0, 0, 2048, false));
 }
