@@ -11,7 +11,7 @@ use papo_chat::replica::{Replica, RequestToken};
 use papo_chat::{ChatState, channels, credentials};
 use papo_protocol::clock::{Instant, Now};
 use papo_protocol::log::{Index, NameKind, WriteRequest};
-use papo_protocol::operation::{Footprint, Requester};
+use papo_protocol::operation::{Footprint, Login, Requester};
 use papo_protocol::wire::reply::Answer;
 use papo_protocol::wire::request::{Body, Sender};
 use papo_protocol::{Operation, Refusal};
@@ -46,9 +46,13 @@ impl Author {
     }
 
     fn of(chat: &ChatState, request: &Received, write: &WriteRequest) -> Self {
-        // A gateway has proven who signs on.
-        let is_vouched =
-            write.payload.operation().is_some_and(|it| it.facts().requester == Requester::Gateway);
+        let is_vouched = match write.payload.operation() {
+            // A servidor has checked the link.
+            Some(Operation::Login(Login { grant: Some(grant), .. })) if grant.is_admin => return Self::Admin,
+            Some(Operation::Login(login)) => login.grant.as_ref().is_some_and(|grant| grant.is_named),
+            // A gateway has proven who signs on.
+            operation => operation.is_some_and(|it| it.facts().requester == Requester::Gateway),
+        };
         let vouched = write.author.as_ref().filter(|_| is_vouched);
         let user = write.authenticated_user.or(request.authenticated_user);
         let is_operator = request.author.is_none()
