@@ -57,7 +57,8 @@ impl Absentee {
             |list| !entries.is_empty() && tables.first(list, entries.clone(), Order::Ascending).is_some();
         // Most people have no call at all, and counting would go through all their conversations.
         let is_called = has_call(List::Calls(self.user))
-            || tables.all(List::RostersOfUser(self.user)).iter().any(|row| has_call(List::Calls(row.index)));
+            || tables.all(List::RostersOfUser(self.user)).iter().any(|row| has_call(List::Calls(row.index)))
+            || tables.all(List::CrowdedThreads(self.user)).iter().any(|row| self.groups.contains(&row.value));
         if !is_called && !has_call(List::CallsToAll(None)) {
             return Vec::new();
         }

@@ -31,6 +31,9 @@ pub(crate) fn note_rewrites(rows: &mut dyn RowsMut, update: &ViewUpdate) {
         _ => None,
     });
     let rewritten: Vec<_> = erased.chain(edited).chain(with_other_files).collect();
+    if rewritten.is_empty() {
+        return;
+    }
     for (list, length) in [(List::Rewrites, BLOCK), (List::NarrowRewrites, NARROW_BLOCK)] {
         for block in rewritten.iter().map(|entry| entry / length).collect::<BTreeSet<_>>() {
             rows.put(list, Row::new(block, update.index));

@@ -432,6 +432,13 @@ impl Conversation<'_> {
             self.unlist_reply(message);
         }
         self.remove_calls(message, thread);
+        // Otherwise each `unread` of a watcher would look into it, and no marker would ever pass it.
+        if let Some(root) = thread
+            && self.rows.first(List::Thread(root), ALL, Order::Ascending).is_none()
+        {
+            self.unlist_for_watchers(root);
+            self.unlist_for_readers(root);
+        }
         remove_reactions(self.rows, message);
         self.rows.remove(List::Details(message), ALL);
         self.rows.remove(List::Pins(self.timeline), message..=message);

@@ -15,7 +15,7 @@ use crate::meta::{self, Key};
 use crate::sqlite::{self, Durability};
 
 /// The version of the tables. There are no migrations: tables of another version are deleted.
-const SCHEMA: u32 = 14;
+const SCHEMA: u32 = 15;
 
 /// The page cache, in KiB. Each list grows at an end of its own, so an import touches thousands of pages again and again.
 pub(super) const CACHE_KIB: i32 = 8192;

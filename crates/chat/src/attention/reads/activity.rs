@@ -124,9 +124,6 @@ impl Finder<'_> {
         for roster in rosters {
             self.scan_roster(&Enrolment::load(self.reader.tables, self.reader.user, roster));
         }
-        for channel in watched {
-            self.scan_watched(channel);
-        }
         // New threads fill the page soonest.
         for (channel, root) in crowded.into_iter().rev() {
             let (conversation, mut calls) = (ConversationId::Channel(channel), Vec::new());
@@ -135,6 +132,10 @@ impl Finder<'_> {
                 calls.len() < self.wanted
             });
             self.add(calls);
+        }
+        // Last, because it steps over the replies of those threads.
+        for channel in watched {
+            self.scan_watched(channel);
         }
     }
 

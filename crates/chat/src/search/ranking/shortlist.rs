@@ -2,6 +2,7 @@
 
 use papo_protocol::log::{Entry, Index};
 
+use super::ALWAYS_READ;
 use super::corpus::{Corpus, Part};
 use super::score::{IN_LONG_TEXT, Weight};
 use crate::search::Coverage;
@@ -34,19 +35,24 @@ impl Shortlist {
         Self(corpus.parts.into_iter().map(|part| Tally::new(part, weights)).collect())
     }
 
-    /// Passes on the entries with the most points first, and the newer of two equals, until `each` returns false.
+    /// Passes on the entries with the most points first, and the newer of two equals, until `each` returns false. The deadline holds only
+    /// after [`ALWAYS_READ`] entries.
     pub(super) fn read(
         mut self,
         tables: &dyn Tables,
         deadline: Deadline<'_>,
         mut each: impl FnMut(Moment, Entry) -> Result<bool, Late>,
     ) -> Result<(), Late> {
+        let mut read = 0;
         while let Some(best @ 1..) = self.0.iter().map(|tally| tally.best).max() {
             let mut leading: Vec<_> = self.0.iter_mut().filter(|tally| tally.best == best).collect();
             let stretches: Vec<Stretch> = leading.iter().map(|tally| tally.coverage.into()).collect();
             let candidates = |number: usize, _: Deadline<'_>| Ok(leading[number].take_best());
             let mut entries = NewestFirst::new(tables, &stretches, None, candidates);
-            while let Some((moment, entry)) = entries.next(deadline)? {
+            while let Some((moment, entry)) =
+                entries.next(if read < ALWAYS_READ { Deadline::NEVER } else { deadline })?
+            {
+                read += 1;
                 if !each(moment, entry)? {
                     return Ok(());
                 }

@@ -175,6 +175,20 @@ fn a_write_costs_the_same_however_many_follow_watch_or_react() {
 }
 
 #[test]
+fn deleted_replies_cost_a_watcher_nothing() {
+    let cost = |mut chat: MemoryChat, count| {
+        for _ in 0..count {
+            let root = say(&mut chat, "ana", "geral", "pergunta");
+            let target = reply(&mut chat, "caio", root);
+            chat.must("caio", "delete", json!({"target": target}));
+        }
+        cost_of_read(&mut chat, "bia", "unread", json!({}))
+    };
+    let costs = [10, 40].map(|count| cost(watched_team(), count) - cost(team(), count));
+    assert_eq!(costs[0], costs[1]);
+}
+
+#[test]
 fn a_large_handle_writes_no_rows_for_its_members() {
     let writes = [40, 160].map(|count| {
         let mut chat = team();

@@ -128,6 +128,27 @@ fn one_mail_tells_of_unread_calls_and_the_next_waits_until_the_person_is_back() 
 }
 
 #[test]
+fn a_reply_in_a_crowded_thread_of_a_group_is_mailed() {
+    let mut office = Office::new();
+    let chat = &mut office.chat;
+    let mut others = bystanders(chat, 17);
+    others.push("bia".to_owned());
+    chat.must("ana", "group", json!({"users": others}));
+    let directory = chat.ask("bia", "directory", json!({})).expect("a list");
+    let group = list(&directory["channels"]).iter().find(|entry| entry["group"] == true).expect("hers");
+    let channel = group["channel"].as_str().expect("a name").to_owned();
+    let root = say(chat, "ana", &channel, "pergunta");
+    let answer = json!({"channel": channel, "message": "resposta", "reply_to": root});
+    for user in &others {
+        chat.must(user, "publish", answer.clone());
+    }
+    chat.must("bia", "mark_all_read", json!({}));
+    assert!(office.after(DELAY).is_empty());
+    office.chat.must("ana", "publish", answer);
+    office.only_mail(DELAY);
+}
+
+#[test]
 fn a_mention_from_the_wait_after_a_jump_of_the_clock_is_mailed_neither_early_nor_never() {
     for step in [Duration::from_hours(3), Duration::from_hours(72)] {
         let step = i64::try_from(step.as_nanos()).unwrap();
