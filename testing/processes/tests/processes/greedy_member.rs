@@ -6,6 +6,9 @@ use std::thread;
 
 use papo_kit::cluster::{Cluster, Gateway, PATIENCE, Process, Shape, local};
 use papo_kit::{PlainClient, Volume, metric, until};
+use papo_protocol::operation::Footprint;
+use papo_protocol::wire::request::Body;
+use papo_protocol::wire::{Service, json};
 use serde_json::{Value, json};
 
 use crate::operators::operate;
@@ -15,14 +18,32 @@ const CONNECTIONS: usize = 8;
 /// The memory limits in MiB, by the beginning of a process's name.
 const LIMITS: [(&str, u64); 4] = [("servidor", 160), ("broker", 128), ("proxy", 96), ("gateway", 128)];
 
-/// One write of each kind, and some that are refused. `target` is a message in the channel `lixo`.
-fn writes(round: u64, target: u64) -> [(&'static str, Value); 14] {
+/// The protocol's writes that add something, with keys that suit them all. Many are refused, which costs an entry too.
+fn each_kind(round: u64, target: u64) -> impl Iterator<Item = (&'static str, Value)> {
+    let services = Service::all().filter(|service| service.is_write() && service.is_for_people());
+    services.filter_map(move |service| {
+        let name = format!("{}-{round}", service.as_str().replace('_', "-"));
+        let mut keys = json!({
+            "session": "s", "user": "eva", "channel": format!("lixo-{round}"), "users": ["ana", "bia"],
+            "name": name, "title": name, "handle": name, "display_name": name, "subject": name, "text": name,
+        });
+        let fixed = json!({
+            "target": target, "file": target, "interaction": target, "bot": "bot-0", "message": "oi", "keywords": ["oi"],
+            "emoji": "👍", "level": "all", "size": 1, "at": "2100-01-04T09:00:00Z", "email": "eva@example.org",
+            "time_zone": "UTC", "days": [1], "start": "09:00", "end": "18:00", "action_id": "ok", "writer": 1,
+        });
+        keys.as_object_mut()?.extend(fixed.as_object()?.clone());
+        let Body::Write(operation) = json::request(service, keys.as_object()?).ok()?.body else { return None };
+        (operation.footprint() != Footprint::Rescue).then_some((service.as_str(), keys))
+    })
+}
+
+/// The writes of one round. `target` is a message in the channel `lixo`.
+fn writes(round: u64, target: u64) -> impl Iterator<Item = (&'static str, Value)> {
     let (long, channel) = ("x".repeat(8000), format!("lixo-{round}"));
-    [
+    let aimed = [
         ("channel", json!({"channel": channel})),
-        ("subject", json!({"channel": channel, "subject": "um assunto"})),
-        ("hook", json!({"channel": channel, "name": format!("gancho-{round}")})),
-        ("bot", json!({"name": format!("robo-{round}")})),
+        ("invite", json!({"channel": channel, "user": "bia"})),
         ("publish", json!({"channel": "lixo", "message": long})),
         ("publish", json!({"channel": "geral", "message": long})),
         ("publish", json!({"channel": "lixo", "message": "@bia", "reply_to": target})),
@@ -31,9 +52,8 @@ fn writes(round: u64, target: u64) -> [(&'static str, Value); 14] {
         ("edit", json!({"target": target, "message": format!("{round} {long}")})),
         ("react", json!({"target": target, "emoji": "👍", "remove": round % 2 == 1})),
         ("schedule", json!({"channel": "lixo", "message": long, "at": "2000-01-01T00:00:00Z"})),
-        ("upload", json!({"name": "lixo.txt", "size": 1})),
-        ("set_status", json!({"text": format!("rodada {round}")})),
-    ]
+    ];
+    aimed.into_iter().chain(each_kind(round, target))
 }
 
 /// Writes until a whole round has added nothing, and returns the reasons of that round.
@@ -104,6 +124,8 @@ fn only_that_member_is_refused_and_an_administrator_undoes_it() {
         assert_eq!(page.ok()["messages"][0]["message"], "bom dia");
     };
 
+    let kinds = each_kind(0, target).count();
+    assert!(kinds >= 60, "the keys suit only {kinds} kinds of write");
     let (port, rounds) = (cluster.port("broker-1"), AtomicU64::new(0));
     thread::scope(|scope| {
         let floods = [(); CONNECTIONS].map(|()| scope.spawn(|| flood(port, &eva, target, &rounds)));
