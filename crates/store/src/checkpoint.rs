@@ -7,8 +7,8 @@
 //! the WAL has reached [its usual length](DiskSpace::wal_frames). Without it, the WAL would grow for as long as the load lasts.
 //!
 //! Data that was erased from the database is still in the WAL, so the WAL has to be emptied afterwards. The writer does that once the
-//! thread is done, and tries again soon if a reader is in the way. An empty WAL has to grow again, which makes commits slower for a while,
-//! so it is emptied at most once every [`GATHER`].
+//! thread is done, and tries again soon if a reader is in the way. It begins the WAL anew, and [wipes](crate::wipe) the old frames, at most
+//! once every [`GATHER`].
 //!
 //! A WAL that has its usual size is overwritten, not extended, and it has that size from the start (see [`sqlite::secure`]). SQLite is built
 //! to use fdatasync instead of fsync (see `.cargo/config.toml` in the workspace). So a commit writes its pages and nothing else.
@@ -29,6 +29,7 @@ use crate::disk_error::DiskError;
 use crate::event::Reporter;
 use crate::room::{DiskSpace, FRAME_BYTES};
 use crate::sqlite::{self, Durability};
+use crate::wipe::Wipe;
 
 /// The minimum time before the WAL is emptied again, or before another round of [`WAITS`].
 const GATHER: Duration = Duration::from_secs(5);
@@ -42,6 +43,9 @@ const RETRY: Duration = Duration::from_millis(500);
 
 /// How often the writer checks on a WAL that has to be emptied.
 const LOOK: Duration = Duration::from_millis(50);
+
+/// The time between two steps of a wipe.
+const WIPE_PAUSE: Duration = Duration::from_millis(10);
 
 thread_local! {
     /// The length of the WAL after the last commit on this thread. Each thread writes to one database at most.
@@ -67,6 +71,8 @@ pub(crate) struct Checkpoints {
     next_attempt: Instant,
     /// How many attempts in a row have met a reader.
     failures: usize,
+    /// A wipe that has begun, and the time of its next step.
+    wipe: Option<(Wipe, Instant)>,
     thread: Option<JoinHandle<()>>,
 }
 
@@ -98,6 +104,7 @@ impl Checkpoints {
             erased: false,
             next_attempt: Instant::now(),
             failures: 0,
+            wipe: None,
             thread: Some(thread),
         })
     }
@@ -128,7 +135,7 @@ impl Checkpoints {
 
     /// How soon [`Checkpoints::turn`] has to be called even if nothing is committed.
     pub(crate) fn patience(&self) -> Option<Duration> {
-        self.erased.then_some(LOOK)
+        self.wipe.as_ref().map(|_| WIPE_PAUSE).or(self.erased.then_some(LOOK))
     }
 
     /// Requests or completes a checkpoint if one is due. The writer's thread calls this after each commit on `connection`.
@@ -145,7 +152,8 @@ impl Checkpoints {
                 return self.give_room_back(connection);
             }
         }
-        let to_empty = self.erased && Instant::now() >= self.next_attempt;
+        self.continue_wipe()?;
+        let to_empty = self.erased && self.wipe.is_none() && Instant::now() >= self.next_attempt;
         if self.running {
             if self.done.try_recv().is_ok() {
                 self.running = false;
@@ -175,7 +183,7 @@ impl Checkpoints {
         let is_empty = sqlite::try_empty_wal(connection, Duration::from_millis(WAITS[1]))?;
         if is_empty {
             WAL_FRAMES.set(0);
-            self.erased = false;
+            (self.erased, self.wipe) = (false, None);
         }
         Ok(is_empty)
     }
@@ -191,7 +199,7 @@ impl Checkpoints {
     fn empty(&mut self, connection: &Connection) -> Result<(), DiskError> {
         self.next_attempt = Instant::now() + GATHER;
         let wait = Duration::from_millis(WAITS[self.failures % WAITS.len()]);
-        tolerate_full(sqlite::try_empty_wal(connection, wait).map(|emptied| {
+        tolerate_full(self.wipe_or_truncate(connection, wait).map(|emptied| {
             self.erased = !emptied;
             self.failures = if emptied { 0 } else { self.failures + 1 };
             if !self.failures.is_multiple_of(WAITS.len()) {
@@ -200,6 +208,31 @@ impl Checkpoints {
                 tracing::warn!("erased texts stay in the WAL until a long read of the log ends");
             }
         }))
+    }
+
+    /// Returns false if a reader is in the way.
+    fn wipe_or_truncate(&mut self, connection: &Connection, wait: Duration) -> Result<bool, DiskError> {
+        let has_room = DiskSpace::at(&self.path).is_ok_and(|disk| !disk.is_tight());
+        match Wipe::open(&self.path) {
+            Ok(wipe) if has_room && wipe.frames() <= 2 * self.limit => {
+                let has_begun = sqlite::try_restart_wal(connection, wait)? && wipe.is_restarted()?;
+                self.wipe = has_begun.then(|| (wipe, Instant::now()));
+                Ok(has_begun)
+            }
+            // Truncating gives room back, and also works if the folder was moved.
+            _ => sqlite::try_empty_wal(connection, wait),
+        }
+    }
+
+    fn continue_wipe(&mut self) -> Result<(), DiskError> {
+        let Some((mut wipe, _)) = self.wipe.take_if(|(_, due)| Instant::now() >= *due) else { return Ok(()) };
+        match wipe.step().map_err(DiskError::from) {
+            Ok(goes_on) => self.wipe = goes_on.then(|| (wipe, Instant::now() + WIPE_PAUSE)),
+            // Some file systems need room to overwrite. The next attempt truncates.
+            Err(error) if error.is_full() => self.erased = true,
+            Err(error) => return Err(error),
+        }
+        Ok(())
     }
 }
 

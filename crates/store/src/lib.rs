@@ -55,6 +55,7 @@ mod sqlite;
 mod stopped;
 mod store;
 mod views;
+mod wipe;
 mod writer;
 
 pub use aside::{

@@ -64,6 +64,20 @@ pub(crate) fn try_empty_wal(connection: &Connection, wait: Duration) -> Result<b
     emptied
 }
 
+/// Like [`try_empty_wal`], but the file keeps its old frames, and a commit that changes nothing begins it anew. That commit does so only
+/// if no reader has come in the way since.
+pub(crate) fn try_restart_wal(connection: &Connection, wait: Duration) -> Result<bool, DiskError> {
+    connection.busy_timeout(wait)?;
+    let is_blocked = connection.query_row("PRAGMA wal_checkpoint(RESTART)", [], |row| row.get(0));
+    connection.busy_timeout(BUSY)?;
+    if is_blocked? {
+        return Ok(false);
+    }
+    let version: i32 = connection.pragma_query_value(None, "user_version", |row| row.get(0))?;
+    connection.pragma_update(None, "user_version", version)?;
+    Ok(true)
+}
+
 /// Moves the whole WAL into the database, and syncs both, so that everything read from then on is on the disk. The WAL then has its usual
 /// length, and holds nothing. Nobody else may write to the database meanwhile.
 ///
@@ -202,6 +216,8 @@ fn open(path: &Path, flags: OpenFlags) -> Result<Connection, DiskError> {
     };
     connection.busy_timeout(BUSY)?;
     connection.set_prepared_statement_cache_capacity(STATEMENTS);
+    // Otherwise SQLite plans a statement anew for each value of some parameters, which takes longer than running it.
+    connection.set_db_config(DbConfig::SQLITE_DBCONFIG_ENABLE_QPSG, true)?;
     // Before a statement changes many rows, SQLite saves the old ones. By default it does that in a file outside the data directory, which
     // it deletes, texts included, without overwriting it.
     connection.pragma_update(None, "temp_store", "MEMORY")?;

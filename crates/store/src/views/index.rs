@@ -176,3 +176,26 @@ pub(super) fn record_checksum(index: Index) -> u32 {
 pub(super) fn damaged(index: Index) -> DiskError {
     DiskError::damaged(format!("the row of entry {index} is not what was written"))
 }
+
+#[cfg(test)]
+mod tests {
+    use rusqlite::StatementStatus;
+
+    use super::*;
+    use crate::sqlite;
+    use crate::views::open::TABLES;
+
+    #[test]
+    fn a_scan_is_planned_once_whatever_its_keys_are() {
+        let folder = tempfile::tempdir().unwrap();
+        let connection = sqlite::create(&folder.path().join("lists.db")).unwrap();
+        connection.execute_batch(TABLES).unwrap();
+        for sql in [Sql::Ascending, Sql::Descending, Sql::Remove] {
+            let mut statement = connection.prepare(sql.text()).unwrap();
+            for user in 1..4 {
+                statement.query(range_params(List::Calls(user), &(user..=9))).unwrap().next().unwrap();
+            }
+            assert_eq!(statement.get_status(StatementStatus::RePrepare), 0);
+        }
+    }
+}

@@ -39,18 +39,22 @@ fn erase(started: &Started) {
     started.wait_durable(ids[1]);
 }
 
-/// The files that hold any part of a text that should be erased, or its salt.
-fn traces(dir: &Path) -> Vec<String> {
+/// Whether a file holds any part of a text that should be erased, or its salt.
+fn has_traces(path: &Path) -> bool {
     let needles: Vec<Vec<u8>> = (1..=2)
         .flat_map(|epoch| ERASED.map(|index| (epoch, index)))
         .flat_map(|(epoch, index)| {
             [format!("message {index} of epoch {epoch} ").into_bytes(), salt(epoch, index).0.to_vec()]
         })
         .collect();
-    let files = fs::read_dir(dir).unwrap().map(|file| file.unwrap().path());
     let holds = |file: &[u8]| needles.iter().any(|needle| memchr::memmem::find(file, needle).is_some());
     // SQLite may remove its own files at any time.
-    let held = files.filter(|path| fs::read(path).is_ok_and(|file| holds(&file)));
+    fs::read(path).is_ok_and(|file| holds(&file))
+}
+
+/// The names of the files that do.
+fn traces(dir: &Path) -> Vec<String> {
+    let held = fs::read_dir(dir).unwrap().map(|file| file.unwrap().path()).filter(|path| has_traces(path));
     held.map(|path| path.file_name().unwrap().to_string_lossy().into_owned()).collect()
 }
 
@@ -85,8 +89,10 @@ fn reads_without_a_gap_between_them_do_not_keep_erased_text() {
     let dir = tempfile::tempdir().unwrap();
     let started = open(dir.path());
     store(&started, 1, 0, LAST);
-    let wal_bytes = || fs::metadata(dir.path().join("log.db-wal")).unwrap().len();
-    let (mut reading, mut last, full) = ((read_on(dir.path()), Instant::now()), LAST, wal_bytes());
+    let (mut reading, mut last) = ((read_on(dir.path()), Instant::now()), LAST);
+    // Closing a descriptor of the database would release the locks of the reads.
+    let wal = dir.path().join("log.db-wal");
+    assert!(has_traces(&wal));
     erase(&started);
     wait_until("the WAL is emptied", || {
         if reading.1.elapsed() >= READ {
@@ -95,7 +101,7 @@ fn reads_without_a_gap_between_them_do_not_keep_erased_text() {
             started.submit(append(1, last, last + 1));
             last += 1;
         }
-        wal_bytes() < full
+        !has_traces(&wal)
     });
     assert_eq!(traces(dir.path()), [""; 0]);
 }

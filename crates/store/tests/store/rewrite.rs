@@ -139,7 +139,10 @@ fn interleaved_neighbours_free_their_room_and_leave_no_trace() {
         assert_eq!(log.status().erased_bytes, 0);
         log.erase((round..=LAST).step_by(3));
         // Under the same name, the new WAL must be emptied like the old one.
-        wait_until("the WAL is emptied", || fs::metadata(dir.path().join("log.db-wal")).unwrap().len() == 0);
+        wait_until("the WAL has only the page that began it anew", || {
+            let wal = fs::read(dir.path().join("log.db-wal")).unwrap();
+            wal.iter().skip(2 * 4096).all(|byte| *byte == 0)
+        });
         assert_holds_only(&dir.path().join("log.db"), &log.expected);
     }
     log.step_until(|status| status.completed == 3);
