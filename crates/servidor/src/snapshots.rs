@@ -12,13 +12,17 @@ const PAUSE_FACTOR: u32 = 200;
 /// And at least this long for each entry of `--snapshot-entries`. Under load, its syncs would slow down the log's.
 const PAUSE_PER_ENTRY: Duration = Duration::from_millis(1);
 
+/// A snapshot waits for `--snapshot-entries` more for each so many bytes of the last one. Replaying those takes less time than loading it.
+const BYTES_PER_STEP: usize = 512 << 10;
+
 #[derive(Debug)]
 pub(crate) struct Snapshots {
     store: papo_store::Snapshots,
     /// How many entries make a new one worthwhile.
     entries: u32,
-    /// The index of the last one.
+    /// The index and the size of the last one.
     last: Index,
+    last_bytes: usize,
     /// The erasures since then. A start repeats them, so each counts like an entry.
     erasures: u64,
     not_before: Instant,
@@ -35,6 +39,7 @@ impl Snapshots {
             store,
             entries,
             last,
+            last_bytes: 0,
             erasures: 0,
             not_before: Instant::now(),
             queued: 0,
@@ -58,11 +63,13 @@ impl Snapshots {
     /// Call it when all outputs of the replica are carried out.
     pub(crate) fn turn(&mut self, replica: &Replica, indexing: &mut Indexing) {
         let applied = replica.chat().last_applied();
-        if applied + self.erasures >= self.last + Index::from(self.entries) && self.waiting.is_none() {
+        let entries = Index::from(self.entries) * (1 + self.last_bytes / BYTES_PER_STEP) as Index;
+        if applied + self.erasures >= self.last + entries && self.waiting.is_none() {
             let began = Instant::now();
             if began >= self.not_before {
                 self.waiting = replica.snapshot().map(|snapshot| (snapshot, self.queued));
                 (self.last, self.erasures) = (applied, 0);
+                self.last_bytes = self.waiting.as_ref().map_or(0, |(snapshot, _)| snapshot.state.len());
                 self.not_before =
                     began + (began.elapsed() * PAUSE_FACTOR).max(PAUSE_PER_ENTRY * self.entries);
             }

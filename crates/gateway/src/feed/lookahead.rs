@@ -8,6 +8,7 @@ use papo_client::query::Lookup;
 use tokio::time::{Instant, sleep_until};
 
 use super::Feed;
+use super::backlog::shared_message;
 use super::lookups::{Found, Lookups, record_to_look_up};
 use super::people::Person;
 use crate::memory::Held;
@@ -60,7 +61,12 @@ impl Lookahead {
                 self.next_read = Instant::now() + PAUSE;
             }
         }
-        self.queue.front()?.found.wait().await;
+        let Upcoming { event, found, .. } = self.queue.front()?;
+        if !found.is_ready() {
+            found.wait().await;
+            // The read has woken all readers at once, and other messages would wait until each has sent this one.
+            person.people.wakes.take_turn(shared_message(event)).await;
+        }
         let next = self.queue.pop_front()?;
         if self.queue.is_empty() {
             self.queue.shrink_to_fit();

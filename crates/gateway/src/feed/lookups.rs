@@ -155,6 +155,10 @@ pub(crate) struct Found {
 }
 
 impl Found {
+    pub(super) fn is_ready(&self) -> bool {
+        self.readings.iter().all(|(_, reading)| reading.peek().is_some())
+    }
+
     /// Waits until its reads have ended.
     pub(super) async fn wait(&self) {
         for (_, reading) in &self.readings {

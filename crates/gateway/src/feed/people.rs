@@ -46,6 +46,7 @@ pub struct People {
     /// The same client, for other threads. It is woken at once, even if the web server is stuck.
     pub(crate) direct_client: Handle,
     web: WebThread,
+    pub(super) wakes: Wakes,
     present: Backlogs,
     connected: Gauge,
     version: KnownVersion,
@@ -56,7 +57,7 @@ pub struct People {
 pub struct Person {
     session: SessionId,
     pub(crate) backlog: Arc<Backlog>,
-    people: People,
+    pub(super) people: People,
 }
 
 impl People {
@@ -74,7 +75,8 @@ impl People {
         let too_slow =
             metrics.counter("too_slow", "Tabs disconnected for reading too slowly. They lose nothing");
         let (present, web) = (Backlogs::default(), WebThread::start(runtime));
-        let mut distribution = Distribution::new(Arc::clone(&present), too_slow, Wakes::start(runtime));
+        let wakes = Wakes::start(runtime);
+        let mut distribution = Distribution::new(Arc::clone(&present), too_slow, wakes.clone());
         let version = KnownVersion::default();
         let heard = version.clone();
         let client = Client::start_with(context, chat, move |session, event| {
@@ -90,7 +92,7 @@ impl People {
         })?;
         let direct_client = client.clone();
         let client = client.map_waker(|waker| handover::deferred(waker, runtime));
-        Ok(Self { client, direct_client, web, present, connected, version })
+        Ok(Self { client, direct_client, web, wakes, present, connected, version })
     }
 
     /// Opens a session. With `progress` it also reports its positions.

@@ -4,7 +4,8 @@
 //! rounds, the web server reads new requests.
 
 use std::collections::VecDeque;
-use std::task::Waker;
+use std::future::poll_fn;
+use std::task::{Poll, Waker};
 
 use papo_protocol::log::Index;
 use tokio::runtime::Handle;
@@ -16,6 +17,7 @@ use tokio::task::yield_now;
 const READERS_PER_ROUND: usize = 32;
 
 /// Wakes tasks of the web server from another thread.
+#[derive(Clone, Debug)]
 pub(crate) struct Wakes(UnboundedSender<Job>);
 
 enum Job {
@@ -41,6 +43,19 @@ impl Wakes {
     /// `message` is the index of the message for which the reader is woken, if it is one that others may get too.
     pub(super) fn wake(&self, message: Option<Index>, reader: Waker) {
         let _stopped = self.0.send(Job::Wake(message, reader));
+    }
+
+    /// Lets a reader who is awake queue up with the others of a message again.
+    pub(super) async fn take_turn(&self, message: Option<Index>) {
+        let mut has_queued = false;
+        poll_fn(|context| {
+            if std::mem::replace(&mut has_queued, true) {
+                return Poll::Ready(());
+            }
+            self.wake(message, context.waker().clone());
+            Poll::Pending
+        })
+        .await;
     }
 
     /// Returns a channel that closes when all readers so far have had their turn, or when the web server has stopped.

@@ -1,6 +1,6 @@
 //! Builds the segments that are missing, newest first, and replaces those that hold erased words.
 //!
-//! While the chat is busy, it pauses between small steps. A low priority would not do: the thread would be descheduled while
+//! While people write, it pauses between small steps. A low priority would not do: the thread would be descheduled while
 //! it holds SQLite's locks, and the log's writer would wait for it.
 
 use std::collections::BTreeMap;
@@ -40,6 +40,10 @@ const CAPACITY: usize = 2 * 1024 * 1024;
 const BUSY: f64 = 1000.0;
 /// Then a pause is this many times as long as the step before it.
 const YIELD: u32 = 49;
+/// The same while anybody writes, and little is to be done. All servidores build a segment at the same moment, and may share a machine.
+const QUIET_YIELD: u32 = 7;
+/// With more dirty segments than this, or a longer gap than one segment, much is to be done.
+const FEW_DIRTY: usize = 2;
 const MAX_PAUSE: Duration = Duration::from_millis(200);
 
 /// How often it looks for erased words, and for a change in the load.
@@ -59,6 +63,7 @@ pub(super) struct Indexer {
     /// The time of the last review, and the last entry then.
     reviewed: Option<(Instant, Index)>,
     is_busy: bool,
+    is_used: bool,
     /// When work failed, unless a segment was added since.
     failed_at: Option<Instant>,
     unreadable: Unreadable,
@@ -86,6 +91,7 @@ impl Indexer {
             build: None,
             reviewed: None,
             is_busy: false,
+            is_used: false,
             failed_at: None,
             unreadable: Unreadable::default(),
             started: Instant::now(),
@@ -164,14 +170,25 @@ impl Indexer {
         } else {
             self.finish(build)?;
         }
-        let yields = self.is_busy && self.due(views.saved().applied).is_none();
-        Ok(if yields { MAX_PAUSE.min(began.elapsed() * YIELD) } else { Duration::ZERO })
+        Ok(MAX_PAUSE.min(began.elapsed() * self.yield_factor(views.saved().applied)))
+    }
+
+    fn yield_factor(&self, applied: Index) -> u32 {
+        let dirty = self.freshness.values().filter(|it| it.dirtied_by.is_some()).count();
+        if self.is_busy && self.due(applied).is_none() {
+            YIELD
+        } else if self.is_used && dirty <= FEW_DIRTY && self.catalog.missing(applied) < MAX_ENTRIES {
+            QUIET_YIELD
+        } else {
+            0
+        }
     }
 
     /// Finds the segments that hold erased words. Deletes those whose replacement would come too late.
     fn review(&mut self, views: &ViewsReader) -> Result<(), Failure> {
         let (now, saved) = (Instant::now(), views.saved());
         if let Some((then, applied)) = self.reviewed.replace((now, saved.applied)) {
+            self.is_used = saved.applied > applied;
             self.is_busy = (saved.applied - applied) as f64 > BUSY * (now - then).as_secs_f64();
         }
         self.unreadable.forget_older_than(self.interval() * RETRY_REVIEWS);
