@@ -219,3 +219,17 @@ test('the pages of a large chat do not all check their lists at the moment when 
   await page.wait(100);
   assert.deepEqual(fetches, ['team']);
 });
+
+test('a member of very many channels learns them from a few lists, and asks singly only for those that the lists lack', async () => {
+  const page = await Session.open(new Shelf());
+  await page.answer('features', { cluster_version: 6, supported_version: 6 });
+  const listings = Array.from({ length: 150 }, (_, n) => ({ channel: `c${n}`, private: n === 120 }));
+  for (const { channel } of [...listings, { channel: 'grupo' }]) page.gateway.tell({ event: 'joined', channel });
+  while (page.open('about').length) await page.answer('about', { private: false, users: [] });
+  for (const offset of [0, 100]) {
+    const asked = await page.answer('find_channels', { channels: listings.slice(offset, offset + 100), total: 150 });
+    assert.deepEqual([asked.member, asked.offset], ['ana', offset]);
+  }
+  const kinds = ['#c119', '#c120'].map((id) => page.client.store.get(id).isPrivate);
+  assert.deepEqual([kinds, page.open('about').map(({ channel }) => channel)], [[false, true], ['grupo']]);
+});

@@ -9,8 +9,13 @@ import { throttle } from './throttle.js';
 
 /** The number of channels whose details are fetched in parallel. */
 const FEW = 4;
+/** With more unknown channels, lists of this length say what the sidebar needs. Each gets its other details when it is shown. */
+const MANY = 100;
 /** The minimum time between two checks of the shown channel's owner, and of all groups, in milliseconds. */
 const PAUSE = 1000;
+
+/** Whether a channel has changed after this record. @param {Conversation} channel @param {number} last @returns {boolean} */
+const hasHappened = ({ journal }, last) => journal.after(last).some(({ service }) => HAPPENINGS.includes(service));
 
 /** Fetches the members, owners, subjects and present names of channels, where records do not bring them. */
 export class ChannelDetails {
@@ -95,7 +100,7 @@ export class ChannelDetails {
     try {
       const answer = await client.connection.ask('about', { channel: conversation.name, limit: MOST_LISTED });
       // The answer has no index, so it may be older than a change that has arrived meanwhile.
-      const hasChanged = journal.memberChanges !== memberChanges || journal.after(last).some(({ service }) => HAPPENINGS.includes(service));
+      const hasChanged = journal.memberChanges !== memberChanges || hasHappened(conversation, last);
       if (hasChanged) return await this.load(id);
       this.#loadedAt.set(conversation, Date.now());
       for (const user of answer.users) client.people.expect(user);
@@ -114,9 +119,35 @@ export class ChannelDetails {
   async #learn() {
     if (this.#isLearning) return;
     this.#isLearning = true;
-    const unknown = () => this.#joined().filter(({ isPrivate }) => isPrivate === null).slice(0, FEW);
-    for (let some = unknown(); some.length; some = unknown()) await this.#loadAll(some);
+    const unknown = () => this.#joined().filter(({ isPrivate }) => isPrivate === null);
+    let hasListed = false;
+    for (let all = unknown(); all.length; all = unknown()) {
+      if (all.length > MANY && !hasListed && this.#client.features.knowsFilters) {
+        hasListed = true;
+        await this.#list().catch(() => {});
+      } else await this.#loadAll(all.slice(0, FEW));
+    }
     this.#isLearning = false;
+  }
+
+  /** Learns the kinds and the titles of the user's channels, except for groups. @returns {Promise<void>} */
+  async #list() {
+    const { connection, store, user } = this.#client;
+    const lastRecords = new Map(this.#joined().map((channel) => [channel, channel.journal.last]));
+    /** @type {import('./directory.js').Listing[]} */
+    const listings = [];
+    for (let offset = 0, total = 1; offset < total; offset += MANY) {
+      const found = await connection.ask('find_channels', { member: user, offset, limit: MANY });
+      listings.push(...found.channels);
+      ({ total } = found);
+    }
+    for (const { channel: name, title = null, private: isPrivate = false, archived: isArchived = false } of listings) {
+      const channel = store.find(`#${name}`);
+      const last = channel && lastRecords.get(channel);
+      if (last === undefined || channel?.isPrivate !== null || hasHappened(channel, last)) continue;
+      Object.assign(channel, { isPrivate, title, isArchived });
+    }
+    this.#client.changed();
   }
 
   /** @param {Conversation[]} channels @returns {Promise<void>} */

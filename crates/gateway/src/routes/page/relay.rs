@@ -16,6 +16,9 @@ use crate::feed::Found;
 
 /// The bytes that a session keeps for each channel that it follows, if half of them have had a message lately.
 const CHANNEL: usize = 180;
+/// With more channels, a page's positions name only those that are ahead of the others, or they might not fit into its `resume`. Its next
+/// session learns the rest from a servidor.
+const MOST_POSITIONS: usize = 1000;
 
 /// The state of one page's connection, without the connection itself.
 pub(super) struct Relay {
@@ -116,6 +119,9 @@ impl Relay {
                     counts.make_up_for_signals(&reply);
                 }
             }
+            Event::Progress(saved) if saved.channels.len() > MOST_POSITIONS => {
+                saved.channels.retain(|_, shown| *shown > saved.complete);
+            }
             Event::Following { .. } => self.channels += 1,
             Event::Unfollowed { .. } => self.channels = self.channels.saturating_sub(1),
             _ => {}
@@ -135,5 +141,27 @@ impl Relay {
     /// Returns an event as JSON text for this page, with the messages that it has changed.
     pub(super) fn text(&self, event: &Event, found: &Found) -> Utf8Bytes {
         self.rendering.text(event, found, self.style)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use papo_client::Saved;
+
+    use super::*;
+
+    #[test]
+    fn the_positions_of_very_many_channels_name_only_those_that_are_ahead() {
+        for (count, named) in [(MOST_POSITIONS, MOST_POSITIONS), (MOST_POSITIONS + 1, 1)] {
+            let channels = (0..count).map(|number| (format!("c{number}"), if number == 3 { 8 } else { 7 }));
+            let saved = Saved { complete: 7, channels: channels.collect(), ..Saved::default() };
+            let mut relay = Relay::new(Understands::default(), Rendering::default(), 0);
+            let Filtered::Send(Event::Progress(sent)) =
+                relay.filter(Event::Progress(saved), &Found::default())
+            else {
+                panic!("a page gets its positions")
+            };
+            assert_eq!((sent.channels.len(), sent.channels["c3"]), (named, 8));
+        }
     }
 }
