@@ -17,8 +17,6 @@ const ANSWER_DEADLINE = 20_000;
 const RETRY = 1500;
 /** A `withdraw` that is refused so often is given up. Fewer refusals may be those of the write, which has the same id. */
 const MOST_REFUSALS = 4;
-/** A gateway closes the socket at a longer request, which would then be repeated for ever. */
-const MOST_BYTES = 512 * 1024;
 
 /** The operations that this page can show, and its events that cluster version 1 lacks. A gateway sends it no others. */
 export const UNDERSTANDS = {
@@ -184,7 +182,7 @@ export class Connection {
     if (isOnce && !this.#link.isOpen) return Promise.reject(new RequestError({ reason: 'offline' }));
     return new Promise((resolve, reject) => {
       this.#asked.set(request.request_id, { request, resolve, reject, isOnce });
-      this.#send(request);
+      this.#link.send(request);
     });
   }
 
@@ -193,7 +191,7 @@ export class Connection {
    * @param {string} service @param {object} keys @returns {boolean} whether there was a connection
    */
   signal(service, keys) {
-    this.#send({ service, ...keys });
+    this.#link.send({ service, ...keys });
     return this.#link.isOpen;
   }
 
@@ -254,7 +252,7 @@ export class Connection {
   #transmit(write) {
     const { request, isSuperseded } = write;
     this.outbox.markSent(write, this.#index);
-    this.#send(isSuperseded ? { service: 'withdraw', request_id: request.request_id } : request);
+    this.#link.send(isSuperseded ? { service: 'withdraw', request_id: request.request_id } : request);
     this.#sendAgainIn(ANSWER_DEADLINE);
   }
 
@@ -326,7 +324,7 @@ export class Connection {
     const asked = this.#asked.get(event.request_id);
     if (!asked || event.event === 'message' || event.event === 'happened') return;
     if (event.outcome === 'unknown' && !asked.isOnce) {
-      setTimeout(() => this.#send(asked.request), 1000);
+      setTimeout(() => this.#link.send(asked.request), 1000);
       return;
     }
     this.#asked.delete(event.request_id);
@@ -373,8 +371,8 @@ export class Connection {
 
   /** @param {object} wishes */
   #resume(wishes) {
-    this.#send({ service: 'resume', positions: this.positions, understands: UNDERSTANDS, ...wishes });
-    for (const { request } of this.#asked.values()) this.#send(request);
+    this.#link.send({ service: 'resume', positions: this.positions, understands: UNDERSTANDS, ...wishes });
+    for (const { request } of this.#asked.values()) this.#link.send(request);
   }
 
   #closed() {
@@ -386,15 +384,5 @@ export class Connection {
 
   #failAskedOnce() {
     for (const [request_id, { isOnce }] of this.#asked) if (isOnce) this.#settleAsked({ event: 'answer', request_id, reason: 'offline' });
-  }
-
-  /** @param {{request_id?: string, [key: string]: unknown}} request */
-  #send(request) {
-    const { request_id } = request;
-    if (request_id && new TextEncoder().encode(JSON.stringify(request)).length > MOST_BYTES) {
-      queueMicrotask(() => this.#hear({ event: 'answer', request_id, outcome: 'refused', reason: 'too_large' }));
-    } else {
-      this.#link.send(request);
-    }
   }
 }

@@ -26,6 +26,8 @@ const OPENING_TRIPS = 5;
 const LONG_EVENT = 65_536;
 /** The same, once a socket was given up for its silence. */
 const SHORT_EVENT = 2048;
+/** A gateway closes the socket at a longer request, which would then be repeated for ever. */
+const MOST_BYTES = 512 * 1024;
 
 /** @type {WeakSet<Socket>} */
 const withdrawn = new WeakSet();
@@ -144,11 +146,15 @@ export class Link {
     if (!this.#socket) this.#state = cause;
   }
 
-  /** Sends a request if there is an open socket. @param {object} request */
+  /** Sends a request if there is an open socket. @param {{request_id?: string, [key: string]: unknown}} request */
   send(request) {
-    if (!this.#socket) return;
-    this.#liveness.requested();
-    this.#socket.send(JSON.stringify(request));
+    const [{ request_id }, text] = [request, JSON.stringify(request)];
+    if (request_id && new TextEncoder().encode(text).length > MOST_BYTES) {
+      queueMicrotask(() => this.#owner.hear({ event: 'answer', request_id, outcome: 'refused', reason: 'too_large' }));
+    } else if (this.#socket) {
+      this.#liveness.requested();
+      this.#socket.send(text);
+    }
   }
 
   #suspect() {

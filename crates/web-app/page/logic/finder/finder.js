@@ -55,6 +55,11 @@ export class Finder {
     this.#first = first;
   }
 
+  /** Whether its counts are right. A servidor of 0.5.0 ignores the keys that narrow a list. @returns {boolean} */
+  get canCount() {
+    return this.#source.holding !== 'partial' || this.#client.features.knowsFilters;
+  }
+
   /** Returns the same object as long as nothing has changed. @param {string} typed @param {number} [limit] @returns {Found<Item>} */
   find(typed, limit = this.#first) {
     const query = [...typed.trim()].slice(0, LONGEST_QUERY).join('');
