@@ -140,8 +140,11 @@ impl Chat {
             format!("--push-allow={address}"),
             "--mail-from=papo@example.org".to_owned(),
             "--page-url=http://localhost/".to_owned(),
-            "--registration=auto".to_owned(),
         ]);
+        // In 0.5.0, administrators cannot choose who registers.
+        if programs.is_none() {
+            cluster.process(SERVIDOR).add_arguments(&["--registration=auto".to_owned()]);
+        }
         // One administrator sets the whole team up. These are variables, because releases without quotas ignore those.
         for quota in ["PAPO_ACCOUNT_DISK_QUOTA", "PAPO_ACCOUNT_WRITE_QUOTA", "PAPO_ACCOUNT_MEMORY_QUOTA"] {
             cluster.process(SERVIDOR).set_variable(quota, "1000GiB");

@@ -29,7 +29,11 @@ impl<'a> Stage<'a> {
         let mut stage = Self { samples, team, rounds: 0 };
         for step in &samples.setup {
             let mut round = stage.begin(chat)?;
-            round.run(step)?;
+            match round.run(step) {
+                // An earlier release may lack the service. The samples that need it then fail by themselves.
+                Err(_) if round.chat.cluster.programs().is_some() => {}
+                result => result?,
+            }
             let kept = round.variables.into_iter().filter(|(name, _)| step.keep.contains_key(name));
             stage.team.variables.extend(kept);
         }

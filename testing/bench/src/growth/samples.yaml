@@ -170,7 +170,7 @@ samples:
   - {ask: upload, by: $someone_session}
   - {ask: chunk, with: {file: $upload, offset: 0, data: *picture}}
   - {ask: cancel_upload, with: {file: $upload}}
-  - {ask: avatar, with: {file: $file}}
+  - {ask: avatar, with: {file: $file}, effect: &told tells each channel of a person who is in all}
   - {ask: team_picture, with: {file: $file}}
   - {ask: add_emoji, with: {file: $file}}
   - {ask: remove_emoji, before: [{ask: add_emoji, with: {file: $file}}], with: {file: $file}}
@@ -183,7 +183,7 @@ samples:
   - {ask: invite, with: {channel: $doomed}, before: [{ask: leave, by: $someone_session, with: {channel: $doomed}}]}
   - {ask: remove, undo: {ask: invite}}
   - {ask: subject, with: {subject: assunto $n}}
-  - {ask: rename, with: {channel: $doomed, title: titulo$n}}
+  - {ask: rename, with: {channel: $doomed, title: titulo$odd}}
   - {ask: archive, undo: {ask: unarchive}}
   - {ask: unarchive, undo: {ask: archive}, after: [{ask: unarchive}]}
   - {ask: transfer, undo: {ask: transfer, by: $someone_session, with: {user: $administrator}}}
@@ -191,7 +191,7 @@ samples:
   - {ask: announcements, with: {remove: $odd}, after: [{ask: announcements, with: {remove: true}}]}
   - {ask: retention, with: {days: 3650}}
   - {ask: handle, with: {channel: oficina, handle: grupo$n}, undo: {ask: handle, with: {channel: oficina, remove: true}}}
-  - {ask: free_handle, before: [{ask: handle, with: {channel: oficina, handle: grupo$n}}], with: {handle: grupo$n}}
+  - {ask: free_handle, before: [{ask: handle, with: {channel: oficina, handle: grupo$n}}], with: {handle: grupo$n}, rounds: 1}
   - {ask: delete_channel, case: an empty one, before: [{ask: channel, with: {channel: sala$n}}], with: {channel: sala$n}, rounds: 4}
 
   # Preferences.
@@ -199,7 +199,9 @@ samples:
   - {ask: pause, with: {seconds: 60}}
   - {ask: section, by: $someone_session, with: {name: Obras $n}}
   - {ask: arrange, with: {favourite: $odd}}
-  - {ask: set_status, with: {text: ocupada $n}}
+  - {ask: set_status, by: $someone_session, with: {text: ocupada $n}}
+  - {ask: set_status, case: of a person in all channels, with: {text: ocupada $n}, effect: *told}
+  - {ask: notify_default, by: $someone_session}
   - {ask: working_hours, with: {time_zone: UTC, days: [1], start: "09:00", end: "18:00"}}
   - {ask: time_zone, with: {time_zone: UTC}}
   - {ask: keywords, with: {keywords: [palavra$n]}}
@@ -348,7 +350,7 @@ samples:
   - {ask: conversations.join, with: *everybody}
   - {ask: conversations.leave, with: *everybody, undo: {ask: conversations.join, with: *everybody}}
   - {ask: conversations.create, with: {name: sala$n}, rounds: 2}
-  - {ask: conversations.rename, by: xoxb-$admin, with: {channel: $doomed, name: titulo$n}}
+  - {ask: conversations.rename, by: xoxb-$admin, with: {channel: $doomed, name: titulo$odd}}
   - {ask: conversations.setTopic, by: xoxb-$admin, with: {channel: $everybody, topic: assunto $n}}
   - {ask: conversations.setPurpose, by: xoxb-$admin, with: {channel: $everybody, purpose: assunto $n}}
   - {ask: conversations.archive, by: xoxb-$admin, with: *everybody, undo: {ask: unarchive}}
