@@ -152,7 +152,7 @@ impl<N: Net> Server<N> {
         let Recovered { replica, advice, store, peers, snapshot, was_set_aside, cut_off } =
             recover(name, data, &settings.genesis, || clocks.now(), events, waker.clone(), &boot.health)?;
 
-        let ballast = store.ballast();
+        let (ballast, snapshot) = (store.ballast(), (snapshot, store.snapshot_folder().state_bytes()));
         let StoreThreads { views, snapshots, reader, chunks, writer, .. } = store;
         let bookmarks = (&chunks, replica.me().disk);
         let log_checks =

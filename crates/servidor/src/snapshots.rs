@@ -34,12 +34,16 @@ pub(crate) struct Snapshots {
 }
 
 impl Snapshots {
-    pub(crate) fn new(store: papo_store::Snapshots, entries: u32, last: Index) -> Self {
+    pub(crate) fn new(
+        store: papo_store::Snapshots,
+        entries: u32,
+        (last, last_bytes): (Index, usize),
+    ) -> Self {
         Self {
             store,
             entries,
             last,
-            last_bytes: 0,
+            last_bytes,
             erasures: 0,
             not_before: Instant::now(),
             queued: 0,

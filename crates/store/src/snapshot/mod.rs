@@ -52,6 +52,11 @@ impl SnapshotFolder {
         self.0.join(STATE).exists()
     }
 
+    /// The size of the stored state in bytes, or 0.
+    pub fn state_bytes(&self) -> usize {
+        fs::metadata(self.0.join(STATE)).map_or(0, |file| file.len() as usize)
+    }
+
     /// Replaces the snapshot. The earlier one stays whole until then.
     fn save(&self, snapshot: &Snapshot) -> io::Result<()> {
         create_subfolder(&self.0)?;
