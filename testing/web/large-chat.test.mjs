@@ -3,6 +3,7 @@ import { test } from 'node:test';
 import { channelFinder } from '../../crates/web-app/page/logic/finder/channels.js';
 import { peopleFinder } from '../../crates/web-app/page/logic/finder/people.js';
 import { memberCountOf } from '../../crates/web-app/page/logic/members.js';
+import { ThreadList } from '../../crates/web-app/page/logic/thread-list.js';
 import { Session } from './session.mjs';
 import { Shelf } from './stand-ins.mjs';
 
@@ -232,4 +233,12 @@ test('a member of very many channels learns them from a few lists, and asks sing
   }
   const kinds = ['#c119', '#c120'].map((id) => page.client.store.get(id).isPrivate);
   assert.deepEqual([kinds, page.open('about').map(({ channel }) => channel)], [[false, true], ['grupo']]);
+});
+
+test('very many unread threads are listed only as far as the pages reach', () => {
+  const store = { unreadThreads: () => Array.from({ length: 300 }, (_, n) => ({ root: n + 1, counter: { unread: 1 } })) };
+  const list = new ThreadList({ store });
+  const shown = (pages, newer) => Object.assign(list, { newer }).arrange(Array.from({ length: pages * 40 }, (_, n) => ({ index: 320 - n })));
+  assert.deepEqual([shown(1, true).length, shown(3, true).length, shown(8, false).length], [80, 120, 320]);
+  assert.equal(shown(1, true)[0].index, 300);
 });

@@ -9,6 +9,8 @@ import { Progress } from './progress.js';
 const LATEST = 3;
 /** The number of threads whose replies are fetched in parallel. */
 const FEW = 8;
+/** Each unread thread costs a request. Beyond this many, they appear as the user scrolls. */
+const FIRST_UNREAD = 80;
 
 /** Changes when a thread gains or loses a reply. @param {Entry} root @returns {string} */
 const stateOf = ({ replies, last_reply }) => `${replies} ${last_reply?.index}`;
@@ -31,6 +33,8 @@ export class ThreadList extends PagedList {
   /** The counts also name the unread threads of pages that were not fetched. @param {import('./collection.js').Listing[]} listed */
   arrange(listed) {
     const unread = unreadThreads(this.client).map(({ index, at }) => ({ index, at })).sort((a, b) => b.at - a.at);
+    const reach = Math.max(FIRST_UNREAD, listed.length);
+    if (this.newer && unread.length > reach) return unread.slice(0, reach);
     const roots = new Set(unread.map(({ index }) => index));
     return [...unread, ...listed.filter(({ index }) => !roots.has(index)).map(({ index, at }) => ({ index, at }))];
   }
