@@ -7,9 +7,9 @@ use std::task::{Poll, Waker};
 use std::time::{Duration, Instant};
 
 use papo_client::{Event, RequestId, Shown, Signal};
-use papo_protocol::log::Index;
 
 use super::focus::{Focus, Need};
+use super::wakes::SharedRecord;
 use crate::memory::figures::{MOST_IF_SCARCE, MOST_OPEN, MOST_QUEUED};
 use crate::memory::{Held, Lease, Permit};
 
@@ -159,10 +159,11 @@ impl Backlog {
     }
 }
 
-/// The index of a record that all readers of its conversation get at the same moment.
-pub(super) fn shared_message(event: &Event) -> Option<Index> {
+pub(super) fn shared_message(event: &Event) -> Option<SharedRecord> {
     match event {
-        Event::Message(shown) if !shown.missed => Some(shown.record.index),
+        Event::Message(Shown { record, missed: false, .. }) => {
+            Some(SharedRecord { index: record.index, can_wait: record.operation.text().is_none() })
+        }
         _ => None,
     }
 }

@@ -1,36 +1,55 @@
 //! Wakes connections in rounds, so that a message to a few people does not wait for one to everybody.
 //!
 //! Sending a message to thousands of pages takes a tenth of a second. In each round, every message gets a few of its readers. Between two
-//! rounds, the web server reads new requests.
+//! rounds, the web server reads new requests. Reactions, pins and the like take part in fewer rounds, which leaves the processor to the
+//! services that carry messages.
 
 use std::collections::VecDeque;
 use std::future::poll_fn;
 use std::task::{Poll, Waker};
+use std::time::Duration;
 
 use papo_protocol::log::Index;
 use tokio::runtime::Handle;
 use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
 use tokio::sync::oneshot;
 use tokio::task::yield_now;
+use tokio::time::{Instant, timeout_at};
 
 /// The readers of one message in a round. Sending to them takes about half a millisecond.
 const READERS_PER_ROUND: usize = 32;
+/// The time between two rounds of a record that can wait.
+const SLOW_ROUND: Duration = Duration::from_millis(3);
+
+/// A record that all readers of its conversation get at the same moment.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct SharedRecord {
+    pub(super) index: Index,
+    /// Whether it is no new message.
+    pub(super) can_wait: bool,
+}
 
 /// Wakes tasks of the web server from another thread.
 #[derive(Clone, Debug)]
 pub(crate) struct Wakes(UnboundedSender<Job>);
 
 enum Job {
-    Wake(Option<Index>, Waker),
+    Wake(Option<SharedRecord>, Waker),
     Mark(oneshot::Sender<()>),
 }
 
 /// The readers that wait for one message, or for a run of other events.
 struct Readers {
-    message: Option<Index>,
+    message: Option<SharedRecord>,
     wakers: VecDeque<Waker>,
     /// Dropped when these readers and all earlier ones have had their turn.
     marks: Vec<oneshot::Sender<()>>,
+}
+
+impl Readers {
+    fn can_wait(&self) -> bool {
+        self.wakers.is_empty() || self.message.is_some_and(|record| record.can_wait)
+    }
 }
 
 impl Wakes {
@@ -40,13 +59,13 @@ impl Wakes {
         Self(sender)
     }
 
-    /// `message` is the index of the message for which the reader is woken, if it is one that others may get too.
-    pub(super) fn wake(&self, message: Option<Index>, reader: Waker) {
+    /// `message` is the record for which the reader is woken, if it is one that others may get too.
+    pub(super) fn wake(&self, message: Option<SharedRecord>, reader: Waker) {
         let _stopped = self.0.send(Job::Wake(message, reader));
     }
 
     /// Lets a reader who is awake queue up with the others of a message again.
-    pub(super) async fn take_turn(&self, message: Option<Index>) {
+    pub(super) async fn take_turn(&self, message: Option<SharedRecord>) {
         let mut has_queued = false;
         poll_fn(|context| {
             if std::mem::replace(&mut has_queued, true) {
@@ -67,14 +86,27 @@ impl Wakes {
 }
 
 async fn run(mut jobs: UnboundedReceiver<Job>) {
-    let mut waiting = VecDeque::new();
+    let (mut waiting, mut slow_round) = (VecDeque::new(), Instant::now());
     while let Some(first) = jobs.recv().await {
         add(&mut waiting, first);
         while !waiting.is_empty() {
             while let Ok(job) = jobs.try_recv() {
                 add(&mut waiting, job);
             }
-            for Readers { wakers, .. } in &mut waiting {
+            // Whoever has set a second mark is waiting for the first.
+            let is_awaited = waiting.iter().map(|readers| readers.marks.len()).sum::<usize>() > 1;
+            let is_for_all = is_awaited || Instant::now() >= slow_round;
+            if is_for_all {
+                slow_round = Instant::now() + SLOW_ROUND;
+            } else if waiting.iter().all(Readers::can_wait) {
+                match timeout_at(slow_round, jobs.recv()).await {
+                    Ok(Some(job)) => add(&mut waiting, job),
+                    Ok(None) => return,
+                    Err(_) => {}
+                }
+                continue;
+            }
+            for Readers { wakers, .. } in waiting.iter_mut().filter(|it| is_for_all || !it.can_wait()) {
                 wakers.drain(..wakers.len().min(READERS_PER_ROUND)).for_each(Waker::wake);
             }
             // The runtime runs the woken tasks and polls its sockets before this one goes on.
@@ -114,17 +146,30 @@ mod tests {
         }
     }
 
-    #[tokio::test]
-    async fn a_message_to_a_few_overtakes_one_to_everybody_but_a_mark_waits_for_both() {
+    /// Wakes 3000 readers of one record, and then those of a message. Returns the record of each reader, in the order of waking.
+    async fn order(can_wait: bool, readers_of_message: usize) -> Vec<Index> {
         let (wakes, woken) = (Wakes::start(&Handle::current()), Arc::default());
-        for (message, readers) in [(1, 3000), (2, 5)] {
+        for (index, can_wait, readers) in [(1, can_wait, 3000), (2, false, readers_of_message)] {
             for _ in 0..readers {
-                wakes.wake(Some(message), Arc::new(Reader(message, Arc::clone(&woken))).into());
+                let reader = Arc::new(Reader(index, Arc::clone(&woken)));
+                wakes.wake(Some(SharedRecord { index, can_wait }), reader.into());
             }
         }
         wakes.mark().await.unwrap_err();
-        let woken = woken.lock().unwrap();
+        woken.lock().unwrap().clone()
+    }
+
+    #[tokio::test]
+    async fn a_message_to_a_few_overtakes_one_to_everybody_but_a_mark_waits_for_both() {
+        let woken = order(false, 5).await;
         assert_eq!(woken.len(), 3005);
         assert_eq!(woken.iter().rposition(|message| *message == 2), Some(READERS_PER_ROUND + 4));
+    }
+
+    #[tokio::test]
+    async fn a_reaction_for_everybody_pauses_between_its_rounds() {
+        let began = Instant::now();
+        assert_eq!(order(true, 300).await.len(), 3300);
+        assert!(began.elapsed() >= SLOW_ROUND * (3000 / READERS_PER_ROUND) as u32);
     }
 }
