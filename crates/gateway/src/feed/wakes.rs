@@ -64,8 +64,9 @@ impl Wakes {
         let _stopped = self.0.send(Job::Wake(message, reader));
     }
 
-    /// Lets a reader who is awake queue up with the others of a message again.
+    /// Lets a reader who is awake queue up with the others of a record again. No later message could wake it, so this turn never waits.
     pub(super) async fn take_turn(&self, message: Option<SharedRecord>) {
+        let message = message.map(|record| SharedRecord { can_wait: false, ..record });
         let mut has_queued = false;
         poll_fn(|context| {
             if std::mem::replace(&mut has_queued, true) {
