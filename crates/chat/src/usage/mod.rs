@@ -5,6 +5,7 @@
 //! | long texts, and files on the disks | as disk | they are erased |
 //! | a [`Holding`], such as a channel | as memory | it is deleted |
 //! | every entry, even a refused one, with its short text | against an allowance of writes | it fades, because no entry leaves the log |
+//! | every long text, even a refused or erased one | against what may be sent in an hour | the hour ends |
 //!
 //! Applying an entry only counts. A servidor compares the counts with its own [`Quotas`] before it orders a write, so no replay, restore
 //! or import is ever refused.
