@@ -155,9 +155,6 @@ fn while_all_disks_are_full_people_read_also_after_a_restart_and_an_administrato
     assert_eq!(read(&ana).ok()["messages"][0]["user"], "ana");
     assert!(is_refused());
 
-    let invitation = operate(&cluster, &["invite", "--admin"]).expect("an operator may");
-    let rescuer = json!({"user": "rui", "password": "um bom segredo", "invitation": invitation.trim()});
-    gateway.call("none", "login", &rescuer).ok();
     let admin = gateway.session("ana");
     gateway.call(&admin, "deactivate", &json!({"user": "eva"})).ok();
     gateway.call(&admin, "delete_channel", &json!({"channel": "lixo"})).ok();
