@@ -25,6 +25,7 @@ use std::time::{Duration, Instant};
 use rusqlite::Connection;
 use rusqlite::hooks::Wal;
 
+use crate::ballast::Ballast;
 use crate::disk_error::DiskError;
 use crate::event::Reporter;
 use crate::room::{DiskSpace, FRAME_BYTES};
@@ -193,6 +194,22 @@ impl Checkpoints {
         match self.empty_now(connection) {
             Err(error) if !error.is_full() => Err(error),
             _ => Ok(()),
+        }
+    }
+
+    /// Like [`Checkpoints::give_room_back`], but the database may grow into the ballast. It must get that room before the next commit
+    /// does, or the WAL would take the whole ballast, and could never be emptied.
+    pub(crate) fn give_room_back_with(
+        &mut self,
+        connection: &Connection,
+        ballast: &Ballast,
+    ) -> Result<(), DiskError> {
+        loop {
+            match self.empty_now(connection) {
+                Err(error) if !error.is_full() => return Err(error),
+                Err(_) if ballast.give_way() => {}
+                _ => return Ok(()),
+            }
         }
     }
 

@@ -58,19 +58,25 @@ fn empty_wal(connection: &Connection) -> Result<bool, DiskError> {
 
 /// Empties the WAL, unless that would block the connection for longer than `wait`. Returns whether it is empty.
 pub(crate) fn try_empty_wal(connection: &Connection, wait: Duration) -> Result<bool, DiskError> {
+    within(connection, wait, || empty_wal(connection))
+}
+
+fn within<T>(
+    connection: &Connection,
+    wait: Duration,
+    work: impl FnOnce() -> Result<T, DiskError>,
+) -> Result<T, DiskError> {
     connection.busy_timeout(wait)?;
-    let emptied = empty_wal(connection);
+    let result = work();
     connection.busy_timeout(BUSY)?;
-    emptied
+    result
 }
 
 /// Like [`try_empty_wal`], but the file keeps its old frames, and a commit that changes nothing begins it anew. That commit does so only
 /// if no reader has come in the way since.
 pub(crate) fn try_restart_wal(connection: &Connection, wait: Duration) -> Result<bool, DiskError> {
-    connection.busy_timeout(wait)?;
-    let is_blocked = connection.query_row("PRAGMA wal_checkpoint(RESTART)", [], |row| row.get(0));
-    connection.busy_timeout(BUSY)?;
-    if is_blocked? {
+    let restart = || Ok(connection.query_row("PRAGMA wal_checkpoint(RESTART)", [], |row| row.get(0))?);
+    if within(connection, wait, restart)? {
         return Ok(false);
     }
     let version: i32 = connection.pragma_query_value(None, "user_version", |row| row.get(0))?;

@@ -264,7 +264,7 @@ impl Rewriter {
             }
             Err(error) if error.is_full() => {
                 let log = log.get();
-                log.checkpoints.give_room_back(&log.connection)?;
+                log.checkpoints.give_room_back_with(&log.connection, &self.dir.ballast)?;
                 if !self.dir.ballast.give_way() {
                     self.next_step = Instant::now() + ROOM_CHECK;
                 }

@@ -30,8 +30,6 @@ pub(super) struct ViewsFile {
     pub(super) identity: LogIdentity,
     /// Submitted, but not indexed yet: they share a transaction with what follows, or wait for space.
     unsaved: Vec<(Vec<ViewUpdate>, Index)>,
-    /// Whether the last attempt to save them has found the disk full.
-    is_stalled: bool,
 }
 
 impl ViewsFile {
@@ -39,7 +37,7 @@ impl ViewsFile {
         let (OpenedViews { mut connection, applied, identity, .. }, path) = (opened, source.dir.views());
         let checkpoints = Checkpoints::start(&path, Durability::Ordered, source.checkpoint_reporter())?;
         checkpoints.watch(&mut connection);
-        Ok(Self { checkpoints, connection, path, applied, identity, unsaved: Vec::new(), is_stalled: false })
+        Ok(Self { checkpoints, connection, path, applied, identity, unsaved: Vec::new() })
     }
 
     pub(super) fn submit(&mut self, updates: Vec<ViewUpdate>, applied: Index) {
@@ -62,10 +60,8 @@ impl ViewsFile {
             Ok(()) => {
                 (self.applied, self.identity) = (applied, identity);
                 self.unsaved.clear();
-                self.is_stalled = false;
                 self.checkpoints.turn(&self.connection).map_err(|error| ReadError::new(&self.path, &error))
             }
-            Err(error) if error.is_full() && std::mem::replace(&mut self.is_stalled, true) => Ok(()),
             // The log needs the room of this WAL more.
             Err(error) if error.is_full() => self
                 .checkpoints

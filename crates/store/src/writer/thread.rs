@@ -238,14 +238,10 @@ impl WriterThread {
         if !self.dir.ballast.is_needed() {
             return Ok(false);
         }
-        // In turns, because the ballast may be what lets a checkpoint succeed.
-        if std::mem::take(has_emptied_wal) {
-            return Ok(self.dir.ballast.give_way());
-        }
-        *has_emptied_wal = true;
         let log = self.log.get();
-        log.checkpoints.give_room_back(&log.connection).map_err(|error| self.fail(error))?;
-        Ok(true)
+        let emptied = log.checkpoints.give_room_back_with(&log.connection, &self.dir.ballast);
+        emptied.map_err(|error| self.fail(error))?;
+        Ok(!std::mem::replace(has_emptied_wal, true) || self.dir.ballast.give_way())
     }
 
     fn report_damage(

@@ -143,6 +143,25 @@ fn a_full_disk_gets_the_ballast_only_if_the_chat_needs_it_and_keeps_some_for_a_s
 }
 
 #[test]
+fn the_ballast_lets_the_database_grow_before_erasures_fill_the_wal() {
+    let disk = Disk::mount("16m");
+    let started = open(disk.path());
+    (0..50).for_each(|batch| started.store(big(10 * batch)));
+    drop(started);
+    let started = open(disk.path());
+    let ballast = started.running.ballast();
+    ballast.create().and_then(|()| ballast.refill()).unwrap();
+    ballast.set_needed(true);
+    // These entries are in the WAL only.
+    started.store(big(500));
+    disk.fill();
+    for index in 1..=500 {
+        started.store(DiskWrite::Erase(ErasableData::Text(index)));
+    }
+    assert!(disk_usage(disk.path()).unwrap().ballast >= 3 << 18);
+}
+
+#[test]
 fn a_full_disk_takes_more_erasures_than_it_has_room_for_at_once() {
     let disk = Disk::mount("16m");
     let started = open(disk.path());
