@@ -125,8 +125,10 @@ fn lasting_bytes(entry: &Entry, operation: &Operation) -> u64 {
     if let Some(mentions) = mentions {
         return ENTRY_BYTES + mentions.0.len() as u64 * MENTION_BYTES;
     }
-    let mut body = Vec::new();
-    encode_body(entry, &mut body);
+    // Deleting gives texts and the bytes of files back.
+    let (mut rest, mut body) = (entry.clone(), Vec::new());
+    rest.take_plaintexts();
+    encode_body(&rest, &mut body);
     let row = ROW_BYTES + body.len() as u64;
     // Other people's messages make a bot write these, and they have no rows in the views.
     if matches!(operation, Operation::Heard(_)) { row } else { row.max(ENTRY_BYTES) }

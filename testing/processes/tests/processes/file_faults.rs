@@ -200,8 +200,8 @@ fn the_smallest_disk_limits_files_and_keeps_room_for_messages() {
         });
     }
     let is_no_room =
-        |error| matches!(error, TransferError::Chat(failure) if failure.reason == Refusal::NoRoom.into());
-    assert!(ana.upload("grande.txt", &vec![0; SMALLEST]).is_err_and(is_no_room));
+        |error: &_| matches!(error, TransferError::Chat(failure) if failure.reason == Refusal::NoRoom.into());
+    assert!(ana.upload("grande.txt", &vec![0; SMALLEST]).is_err_and(|error| is_no_room(&error)));
 
     let (bytes, mut messages) = (lines("enchimento", MIB), Vec::new());
     let refusal = loop {
@@ -211,7 +211,7 @@ fn the_smallest_disk_limits_files_and_keeps_room_for_messages() {
         }
         assert!(messages.len() * MIB <= SMALLEST * 3 / 4, "files took the room of messages");
     };
-    assert!(is_no_room(refusal) && messages.len() >= 2, "after {} files", messages.len());
+    assert!(is_no_room(&refusal) && messages.len() >= 2, "{refusal:?} after {} files", messages.len());
 
     // Without the other follower, every message needs the smallest disk.
     let other = cluster.servidores().into_iter().find(|name| *name != smallest && *name != coordinator);

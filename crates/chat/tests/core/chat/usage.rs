@@ -196,6 +196,16 @@ fn long_lists_and_erased_long_texts_count_with_their_size() {
 }
 
 #[test]
+fn what_can_be_erased_does_not_count_as_written_for_good() {
+    let (mut chat, quotas) = (office(), Quotas { log: 10_000, ..NONE });
+    chat.upload("dora", "a.gif", &[1; 50_000], true).expect("it is stored");
+    for _ in 0..3 {
+        chat.must("dora", "schedule", json!({"channel": "geral", "message": "x".repeat(8000), "now": true}));
+    }
+    assert_eq!(check(&chat, quotas, "dora", "publish", json!({"channel": "geral", "message": "oi"})), Ok(()));
+}
+
+#[test]
 fn writing_and_deleting_cannot_fill_the_memory() {
     let (mut chat, quotas) = (office(), Quotas { residue: 1000, ..NONE });
     let hello = json!({"channel": "geral", "message": "oi"});
