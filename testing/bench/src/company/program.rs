@@ -67,7 +67,7 @@ impl Program {
             let mut answer = String::new();
             self.send(request, body).await?.read_to_string(&mut answer).await?;
             match answer.split(' ').nth(1) {
-                Some("503") => may_be_done = request.starts_with("POST"),
+                Some("408" | "503") => may_be_done = request.starts_with("POST"),
                 Some("404" | "409") if may_be_done => return Ok(None),
                 _ => return Ok(Some(answer)),
             }
