@@ -178,4 +178,18 @@ test('in a large chat, a page finds everybody and every channel, but fetches onl
     const isWasteful = ({ service, limit, channel }) => service === 'people' || (service === 'directory' && !limit) || (service === 'tokens' && channel);
     assert.deepEqual(requests.filter(isWasteful), []);
   });
+
+  await context.test('the sidebar draws many channels as the reader scrolls, and always the one that is shown', async () => {
+    const rows = ana.locator('papo-section li[data-id^="#"]');
+    await request(ana, numbered(220).map((n) => ({ service: 'join', channel: `room-${n}` })));
+    await ana.reload();
+    await informed(ana);
+    await join(ana, 'zebras');
+    await eventually(async () => assert.equal(await rows.count(), 101));
+    await ana.waitForSelector('papo-section li.shown[data-id="#zebras"]');
+    await eventually(async () => {
+      await ana.$eval('papo-sidebar .scroller', (list) => list.scrollTo(0, list.scrollHeight));
+      assert.equal(await rows.count(), 222);
+    });
+  });
 });

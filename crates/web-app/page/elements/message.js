@@ -41,6 +41,8 @@ const shortDay = timeFormat({ dateStyle: 'medium' });
 const dayOfYear = timeFormat({ dateStyle: 'long' });
 /** How much a reply quotes of its thread's first message, in characters. More than this fits no line. */
 const EXCERPT = 160;
+/** The tooltip of a line of joins names so many people. */
+const MOST_NAMED = 50;
 
 /**
  * Creates the element for a row of the timeline. Its buttons have no listeners: `MessageActions` handles their `data-action`.
@@ -67,10 +69,11 @@ export function drawRow(row, client) {
 
 /** Says who joined, or was added or removed. @param {Extract<Row, {type: 'members'}>} row @param {Client} client */
 function drawMembers({ entry: { service, from }, users }, { people }) {
-  const names = users.map((user) => people.inSentence(user));
+  // The rest is only counted, so nobody needs to be fetched for it.
+  const names = users.map((user, position) => (position < MOST_NAMED ? people.inSentence(user) : '…'));
   const tellAct = service === 'invite' ? t.timeline.invited : t.timeline.removed;
   const text = service === 'join' ? t.team.joined(names) : tellAct(people.inSentence(from), t.team.someNames(names));
-  return h('div', { class: 'event', title: names.length > 1 ? names.join(', ') : null }, text);
+  return h('div', { class: 'event', title: names.length > 1 ? names.slice(0, MOST_NAMED + 1).join(', ') : null }, text);
 }
 
 /** The timeline opens the menu of an element with `data-date`. @param {Extract<Row, {type: 'day'}>} row */

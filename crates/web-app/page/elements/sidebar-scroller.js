@@ -5,8 +5,10 @@ import { setText } from './page.js';
 /** How long rows keep their places after the pointer has left, in milliseconds. A finger leaves before its tap becomes a click. */
 const LINGER = 500;
 
-/** @param {Element} row @returns {boolean} */
-const hasCalls = (row) => !!row.querySelector('.calls');
+/** The conversations with calls in a row, or in what stands for undrawn rows. @param {HTMLElement} row @returns {number} */
+const callsIn = (row) => Number(row.dataset.calls ?? !!row.querySelector('.calls'));
+/** The same for unread ones. @param {HTMLElement} row @returns {number} */
+const unreadIn = (row) => Number(row.dataset.unread ?? 1);
 
 /** Says that unread conversations lie beyond one edge of the list, and scrolls to the nearest call, or else to the nearest of them. */
 class EdgeSign {
@@ -22,13 +24,14 @@ class EdgeSign {
     }, `edge ${direction}`, { hidden: true, title: t.arranging.edges[direction] });
   }
 
-  /** @param {Element[]} rows the nearest first @returns {void} */
+  /** @param {HTMLElement[]} rows the nearest first @returns {void} */
   show(rows) {
-    const calling = rows.filter(hasCalls);
+    const calling = rows.filter(callsIn);
+    const sum = (/** @type {(row: HTMLElement) => number} */ count) => rows.reduce((total, row) => total + count(row), 0);
     this.#target = calling[0] ?? rows[0];
     this.element.toggleAttribute('hidden', !rows.length);
     this.element.classList.toggle('primary', calling.length > 0);
-    setText(this.#text, t.arranging.beyond(rows.length, calling.length));
+    setText(this.#text, t.arranging.beyond(sum(unreadIn), sum(callsIn)));
   }
 }
 
@@ -95,7 +98,7 @@ export class SidebarScroller {
       const { top, bottom } = this.#scroller.getBoundingClientRect();
       // A section's heading sticks to the top, and covers a row there.
       const covered = this.#content.querySelector('header')?.offsetHeight ?? 0;
-      const unread = [...this.#content.querySelectorAll('li > .unread')].flatMap((link) => link.parentElement ?? []);
+      const unread = [...this.#content.querySelectorAll('li > .unread, .undrawn')].map((it) => /** @type {HTMLElement} */ (it.closest('li') ?? it));
       const middleOf = (/** @type {Element} */ row) => row.getBoundingClientRect().top + row.clientHeight / 2;
       const [above, below] = [unread.filter((row) => middleOf(row) < top + covered), unread.filter((row) => middleOf(row) >= bottom)];
       this.#above.show(above.reverse());

@@ -1,6 +1,6 @@
 import { button, h, icon, iconButton, reconcile, redraw } from '../dom.js';
 import { isolate } from '../logic/names.js';
-import { visibleRows } from '../logic/sections.js';
+import { splitRows, visibleRows } from '../logic/sections.js';
 import { row } from '../parts/row.js';
 import { CHANNELS } from '../route.js';
 import { t } from '../settings.js';
@@ -13,16 +13,20 @@ import { drawRow, lookOf, looksSame } from './sidebar-row.js';
 
 /** The type under which a dragged row carries its conversation's id. */
 const DRAGGED = 'application/x-papo-conversation';
-/** @type {Record<string, string>} */
+/** So many rows are drawn at first, and so many more each time that the reader scrolls to their end. */
+const DRAWN = 100;
 
 /** A heading in the sidebar, and the conversations under it. */
 export class SidebarSection extends HTMLElement {
-  /** The rows that are drawn. @type {import('../logic/sections.js').Row[]} */
+  /** The rows that scrolling can reach. @type {import('../logic/sections.js').Row[]} */
   rows = [];
 
   #name = h('span', { class: 'name', dir: 'auto' });
   #list = h('ul');
   #empty = h('div', { class: 'vacancy' });
+  #drawn = DRAWN;
+  /** Stands for the rows that are not drawn yet. */
+  #rest = button('', () => this.#drawMore(), 'link more');
   #fold;
   #options;
   #more;
@@ -40,7 +44,8 @@ export class SidebarSection extends HTMLElement {
     const header = h('header', null, h('h2', null, this.#fold), this.#options,
       key === 'channels' && this.#browse,
       key === 'people' && iconButton('plus', t.sidebar.talk, () => openPeople(client)));
-    this.append(header, this.#list, this.#more, this.#empty);
+    this.append(header, this.#list, this.#rest, this.#more, this.#empty);
+    new IntersectionObserver((changes) => changes.at(-1)?.isIntersecting && this.#drawMore()).observe(this.#rest);
     this.#list.addEventListener('dragstart', ({ target, dataTransfer }) =>
       target instanceof Element && dataTransfer?.setData(DRAGGED, target.closest('li')?.dataset.id ?? ''));
     if (key !== 'muted') this.#acceptDrops(key, id);
@@ -53,7 +58,9 @@ export class SidebarSection extends HTMLElement {
   draw({ key, name = TITLES[key], isFolded, rows }, isHeld, isExplained) {
     const client = this.#client;
     this.rows = visibleRows(rows, isHeld ? this.rows : []);
-    reconcile(this.#list, this.rows.map((row) => lookOf(client, row)),
+    const { drawn, rest } = splitRows(this.rows, this.#drawn, client.store.shown);
+    this.#drawRest(rest);
+    reconcile(this.#list, drawn.map((row) => lookOf(client, row)),
       { key: ({ conversation }) => conversation.id, isSame: looksSame, create: (look) => drawRow(client, look) });
     const left = isFolded ? 0 : rows.length - this.rows.length;
     this.#browse.toggleAttribute('hidden', client.guest);
@@ -64,6 +71,21 @@ export class SidebarSection extends HTMLElement {
     if (this.ariaLabel === name) return;
     this.ariaLabel = this.#name.textContent = name;
     if (this.#options) this.#options.title = this.#options.ariaLabel = t.arranging.sectionOptions(isolate(name));
+  }
+
+  /** The signs at the list's edges count these rows too. @param {import('../logic/sections.js').Row[]} rows @returns {void} */
+  #drawRest(rows) {
+    const unread = rows.filter(({ marked }) => marked.length);
+    this.#rest.toggleAttribute('hidden', !rows.length);
+    this.#rest.classList.toggle('undrawn', unread.length > 0);
+    if (!rows.length) return;
+    setText(this.#rest, t.sidebar.more(rows.length));
+    Object.assign(this.#rest.dataset, { unread: unread.length, calls: unread.filter(({ calls }) => calls).length });
+  }
+
+  #drawMore() {
+    this.#drawn += DRAWN;
+    this.#client.changed();
   }
 
   /** An empty section offers the way to fill it. @param {string} key @returns {HTMLElement} */

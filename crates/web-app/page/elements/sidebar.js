@@ -96,12 +96,13 @@ export class Sidebar extends View {
   #keepFocus(draw) {
     const focused = document.activeElement;
     if (!(focused instanceof HTMLElement) || !this.#sections.contains(focused)) return draw();
-    const position = () => this.#rows.findIndex(({ conversation }) => conversation.id === focused.closest('li')?.dataset.id);
+    const drawn = () => [...this.#sections.querySelectorAll('li')];
+    const position = () => drawn().findIndex(({ dataset }) => dataset.id === focused.closest('li')?.dataset.id);
     const before = Math.max(0, position());
     const preventScroll = !focused.matches(':focus-visible');
     draw();
     if (document.activeElement === focused) return;
-    const row = this.#sections.querySelectorAll('li')[position() < 0 ? Math.min(before, this.#rows.length - 1) : position()];
+    const row = drawn()[position() < 0 ? Math.min(before, drawn().length - 1) : position()];
     (focused.isConnected ? focused : row?.querySelector('a'))?.focus({ preventScroll });
   }
 

@@ -94,6 +94,17 @@ export function visibleRows(rows, held = []) {
 }
 
 /**
+ * Divides rows into the first ones and the rest. If the shown conversation is among the rest, it is drawn on top: at the end, scrolling to
+ * it would bring further rows.
+ * @param {Row[]} rows @param {number} count @param {string | null} shown @returns {{drawn: Row[], rest: Row[]}}
+ */
+export function splitRows(rows, count, shown) {
+  const later = rows.slice(count);
+  const lifted = later.filter(({ conversation }) => conversation.id === shown);
+  return { drawn: [...lifted, ...rows.slice(0, count)], rest: later.filter((row) => !lifted.includes(row)) };
+}
+
+/**
  * The place before or after the shown one. The list's ends are joined.
  * @param {Row[]} rows @param {import('./store.js').Store} store @param {1 | -1} step @param {boolean} unreadOnly also visits threads
  * @returns {{id: string, thread: number} | undefined}

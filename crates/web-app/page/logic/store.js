@@ -81,6 +81,8 @@ export class Store {
   /** Whether the user sees the newest message of the shown conversation, so that new messages are no news. */
   attentive = false;
   #told = new Set();
+  /** The channels as they were last listed. @type {Conversation[]} */
+  #sorted = [];
   /** The newest index since the connection was lost. */
   #newest = 0;
   #ask;
@@ -162,8 +164,12 @@ export class Store {
   /** The user's channels by name, and the private conversations by their latest message. */
   list() {
     const all = [...this.conversations.values()].filter(isListed);
+    const rooms = new Set(all.filter(isRoom));
+    // Comparing names is slow, and a list that is nearly in order needs few comparisons.
+    const nearlySorted = new Set([...this.#sorted.filter((room) => rooms.has(room)), ...rooms]);
+    this.#sorted = [...nearlySorted].sort((a, b) => byName.compare(titleOf(a), titleOf(b)));
     return {
-      channels: all.filter(isRoom).sort((a, b) => byName.compare(titleOf(a), titleOf(b))),
+      channels: [...this.#sorted],
       people: all.filter((conversation) => !isRoom(conversation)).sort((a, b) => b.last - a.last),
     };
   }
