@@ -14,7 +14,7 @@ use super::row::{self, COLUMNS};
 use super::values;
 use crate::disk_error::DiskError;
 use crate::meta;
-use crate::sqlite::signed;
+use crate::sqlite::{PAGE_BYTES, signed};
 
 /// Stands in place of the salt of an erased text. No random salt has this value.
 const ERASED: Salt = Salt([0; 16]);
@@ -22,6 +22,10 @@ const ERASED: Salt = Salt([0; 16]);
 /// More entries than SQLite may move before a cut: it merges the page of the cut with up to two pages before it, and none holds a hundred
 /// entries.
 pub(crate) const NEIGHBOURS: Index = 1000;
+/// More than those three pages hold.
+const MOVABLE_BYTES: usize = 4 * PAGE_BYTES as usize;
+/// SQLite keeps at least so much of a long row on its page. The rest is on overflow pages, which never move.
+const LEAST_ON_PAGE: usize = 480;
 
 /// The words of an entry as they are stored: a salt and a text for each of its texts.
 pub(super) fn encode(words: &EntryPlaintexts, stored: &mut Vec<u8>) {
@@ -127,16 +131,31 @@ fn overwrite(stored: &[u8], left: &EntryPlaintexts) -> Vec<u8> {
 ///
 /// Their words are overwritten first. Those of some [`NEIGHBOURS`] are overwritten too, while SQLite may move them, and then restored.
 pub(crate) fn truncate(connection: &Connection, after: Index, neighbours: Index) -> Result<(), DiskError> {
-    let first = signed(after.saturating_sub(neighbours));
-    let neighbours: Vec<(Index, Vec<u8>)> = connection
-        .prepare_cached("SELECT idx, words FROM log WHERE idx > ?1 AND idx <= ?2")?
-        .query_map([first, signed(after)], |row| Ok((row.get(0)?, row.get(1)?)))?
-        .collect::<Result<_, _>>()?;
+    let neighbours = movable(connection, after, neighbours)?;
+    let first = signed(neighbours.last().map_or(after, |(index, _)| index - 1));
     connection
         .prepare_cached("UPDATE log SET words = zeroblob(length(words)) WHERE idx > ?1")?
         .execute([first])?;
     connection.prepare_cached("DELETE FROM log WHERE idx > ?1")?.execute([signed(after)])?;
     neighbours.iter().try_for_each(|(index, stored)| put(connection, *index, stored))
+}
+
+/// The words of at most `most` entries up to `last` that may share the pages before a cut, the newest first.
+///
+/// A thousand long texts would need megabytes in the WAL, which a full disk does not have.
+fn movable(connection: &Connection, last: Index, most: Index) -> Result<Vec<(Index, Vec<u8>)>, DiskError> {
+    let mut select = connection
+        .prepare_cached("SELECT idx, words FROM log WHERE idx > ?1 AND idx <= ?2 ORDER BY idx DESC")?;
+    let mut rows = select.query([signed(last.saturating_sub(most)), signed(last)])?;
+    let (mut found, mut bytes) = (Vec::new(), 0);
+    while bytes < MOVABLE_BYTES
+        && let Some(row) = rows.next()?
+    {
+        let words: Vec<u8> = row.get(1)?;
+        bytes += words.len().min(LEAST_ON_PAGE);
+        found.push((row.get(0)?, words));
+    }
+    Ok(found)
 }
 
 /// Replaces the words of an entry by others of the same size.

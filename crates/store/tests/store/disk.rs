@@ -162,6 +162,22 @@ fn the_ballast_lets_the_database_grow_before_erasures_fill_the_wal() {
 }
 
 #[test]
+fn a_full_disk_can_replace_an_entry_that_follows_long_texts() {
+    let disk = Disk::mount("16m");
+    let started = open(disk.path());
+    (0..50).for_each(|batch| started.store(big(10 * batch)));
+    drop(started);
+    let started = open(disk.path());
+    // Less than the smallest ballast gives.
+    disk.leave(512 << 10);
+    started.store(DiskWrite::Append { after: 499, entries: vec![Arc::new(entry(2, 500))], committed: 0 });
+    drop(started);
+    disk.make_room();
+    let log = scan(disk.path()).unwrap();
+    assert_eq!(log[498..], [sized_entry(1, 499, 8000), entry(2, 500)]);
+}
+
+#[test]
 fn a_full_disk_takes_more_erasures_than_it_has_room_for_at_once() {
     let disk = Disk::mount("16m");
     let started = open(disk.path());
