@@ -73,7 +73,12 @@ impl Servidor {
         let Ok(client) = &mut self.link else { return };
         let reply = client.exchange(request.encode(), self.patience).ok().flatten();
         match reply.as_deref().map(FilesReport::decode) {
-            Some(Ok(report)) => self.report = report,
+            Some(Ok(report)) => {
+                // A repair makes a servidor begin another check by itself, which does not undo the finished one.
+                let finished = self.report.log_check.filter(|check| check.is_finished && !request.check_log);
+                let log_check = report.log_check.map(|latest| finished.unwrap_or(latest));
+                self.report = FilesReport { log_check, ..report };
+            }
             Some(Err(_)) => self.link = Err("runs an earlier release".to_owned()),
             None => self.link = Err("does not answer".to_owned()),
         }
