@@ -72,7 +72,7 @@ export class SidebarScroller {
     }, this.#content);
     this.element = h('div', { class: 'list' }, this.#above.element, this.#scroller, this.#below.element);
     new ResizeObserver(measure).observe(this.#scroller);
-    new MutationObserver(measure).observe(this.#content, { subtree: true, childList: true, attributeFilter: ['class'] });
+    new MutationObserver(measure).observe(this.#content, { subtree: true, childList: true, attributeFilter: ['class', 'data-unread', 'data-calls'] });
   }
 
   /** Runs `draw`, and then scrolls the row that was under the pointer back there. @param {() => void} draw @param {boolean} isHeld @returns {void} */
