@@ -206,6 +206,27 @@ fn what_can_be_erased_does_not_count_as_written_for_good() {
 }
 
 #[test]
+fn a_guest_has_quotas_that_a_deactivation_does_not_reset() {
+    let (mut chat, quotas) = (office(), Quotas { disk: 20 << 10, ..NONE });
+    let refused = Excess::Refused(Refusal::DiskQuota);
+    chat.must("eva", "guest", json!({"user": "caio"}));
+    assert_eq!(flood(&mut chat, quotas, "caio", "publish", |_| long("geral")), (10, refused));
+    chat.must("eva", "deactivate", json!({"user": "caio"}));
+    assert_eq!(storage(&chat, "eva").heaviest[0].user.as_deref(), Some("caio"));
+    chat.must("eva", "reactivate", json!({"user": "caio"}));
+    assert_eq!(check(&chat, quotas, "caio", "publish", long("geral")), Err(refused));
+}
+
+#[test]
+fn an_import_leaves_its_authors_their_allowance_of_writes() {
+    let (mut chat, quotas) = (office(), Quotas { log: 10_000, requests: 50, ..NONE });
+    for _ in 0..300 {
+        super::search::import(&mut chat, "de 2019", 1);
+    }
+    assert_eq!(check(&chat, quotas, "caio", "publish", json!({"channel": "geral", "message": "oi"})), Ok(()));
+}
+
+#[test]
 fn writing_and_deleting_cannot_fill_the_memory() {
     let (mut chat, quotas) = (office(), Quotas { residue: 1000, ..NONE });
     let hello = json!({"channel": "geral", "message": "oi"});
