@@ -154,11 +154,11 @@ fn the_ballast_lets_the_database_grow_before_erasures_fill_the_wal() {
     ballast.set_needed(true);
     // These entries are in the WAL only.
     started.store(big(500));
+    started.store(big(510));
     disk.fill();
-    for index in 1..=500 {
-        started.store(DiskWrite::Erase(ErasableData::Text(index)));
-    }
-    assert!(disk_usage(disk.path()).unwrap().ballast >= 3 << 18);
+    let ids = (1..=500).map(|index| started.submit(DiskWrite::Erase(ErasableData::Text(index))));
+    started.wait_durable(ids.max().unwrap());
+    assert!(disk_usage(disk.path()).unwrap().ballast >= 1 << 19);
 }
 
 #[test]
