@@ -187,6 +187,14 @@ test('in a large chat, a page finds everybody and every channel, but fetches onl
     await join(ana, 'zebras');
     await eventually(async () => assert.equal(await rows.count(), 101));
     await ana.waitForSelector('papo-section li.shown[data-id="#zebras"]');
+    for (const [channel, count] of [['room-218', 1], ['room-219', 2]]) {
+      await ask(bia, 'publish', { channel, message: '@Ana look' });
+      await ana.waitForSelector(`.edge.down:has-text("${LANGUAGES.en.arranging.beyond(count, count)}")`);
+    }
+    await ana.setViewportSize(PHONE.viewport);
+    await go(ana, '#/');
+    await ana.waitForSelector('.edge.down');
+    await inspect(ana, 'large-sidebar');
     await eventually(async () => {
       await ana.$eval('papo-sidebar .scroller', (list) => list.scrollTo(0, list.scrollHeight));
       assert.equal(await rows.count(), 222);
