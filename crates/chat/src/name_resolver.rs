@@ -55,6 +55,7 @@ impl NameResolver {
         if let Operation::UploadChunk(UploadChunk { data: Some(data), seal, .. }) = operation {
             *seal = data.digest().into();
         }
+        let mut lacks_channel = false;
         for (field, number) in operation.fields_mut().into_iter().zip((1..=u8::MAX).cycle()) {
             match field {
                 Field::Text(_, text) => *text = text.salted(salt.derive(number)),
@@ -66,6 +67,7 @@ impl NameResolver {
                 Field::InvitationGrant(_) | Field::ExistingName(_, _, NameRef::ById(_)) => {}
                 Field::ExistingName(kind, _, name) => {
                     let id = name.name().and_then(|name| self.id_of(chat, kind, name));
+                    lacks_channel |= kind == NameKind::Channel && id.is_none();
                     *name = id.map_or(NameRef::NONE, NameRef::ById);
                 }
                 Field::NewName(kind, _, name) => {
@@ -74,6 +76,8 @@ impl NameResolver {
                         Some(id) => NameRef::ById(id),
                         // An id is the index of an entry, so an entry that introduces its author has none left for a bot.
                         None if self.names(kind).has(index) => NameRef::NONE,
+                        // It will be refused. Its author may hear that from a quicker servidor, and correct the channel at once.
+                        None if lacks_channel => NameRef::NONE,
                         None => self.introduce(kind, index, &new, salt.derive(number)),
                     };
                 }

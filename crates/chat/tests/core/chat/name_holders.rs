@@ -1,9 +1,11 @@
 //! What each asker learns about a name that is taken.
 
+use papo_chat::NameResolver;
 use papo_chat::descriptions::name_holder;
 use papo_fuzz::samples::name;
-use papo_protocol::log::NameKind;
+use papo_protocol::log::{Entry, NameKind, Payload, Salt};
 use papo_protocol::wire::reply::NameHolder;
+use papo_protocol::{Operation, Outcome, Refusal};
 
 use super::*;
 
@@ -76,4 +78,23 @@ fn the_webhook_of_a_private_channel_is_not_revealed_outside_it() {
     );
     chat.must("ana", "delete_channel", json!({"channel": "cofre"}));
     assert_eq!(told(chat, NameKind::User, "salarios")[1], None);
+}
+
+#[test]
+fn a_write_for_an_unknown_channel_does_not_take_its_name_from_the_corrected_one() {
+    let writes = [("hook", "name"), ("handle", "handle"), ("rename", "title")];
+    for (service, key) in writes {
+        let (mut chat, mut names) = (team(), NameResolver::default());
+        let (ana, first) = (name("ana"), chat.state.last_applied() + 1);
+        // Both are appended before the coordinator has applied either.
+        let entries = [(first, "nada"), (first + 1, "geral")].map(|(index, channel)| {
+            let keys = json!({"channel": channel, key: "alertas"});
+            let operation = Operation::read(service, keys).expect("its keys").expect("an operation");
+            let write = chat.authorize("ana", operation).expect("it is well-formed");
+            let (author, payload) = names.resolve(&chat.state, index, Some(&ana), write, Salt([7; 16]));
+            Entry { index, author, payload, ..chat.entry(Some(&ana), true, None, Payload::Noop) }
+        });
+        let outcomes = entries.map(|entry| chat.state.apply(&entry).outcome);
+        assert_eq!(outcomes, [Outcome::Refused(Refusal::NoSuchChannel), Outcome::Done], "{service}");
+    }
 }
