@@ -1,0 +1,78 @@
+//! The type that every format is translated into.
+
+/// The most bytes of each text in a [`Wording`].
+pub const TEXT_BYTES: usize = 6000;
+
+/// The state of one thing, which has one message.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Notice {
+    /// What the message is about, after the name of the format. Only the size of the body limits its length.
+    pub key: String,
+    /// How bad the state is.
+    pub level: Level,
+    /// When the state began, in microseconds since 1970 by the sender's clock.
+    pub time: Option<i64>,
+    /// Orders two states with the same time.
+    pub step: u32,
+    /// The alerts of a group, or the event that caused the state.
+    pub parts: Vec<Part>,
+    /// Whether the notice never starts a message.
+    pub only_updates: bool,
+    /// The red, green and blue of the message's bar.
+    pub color: [u8; 3],
+    /// The texts in English.
+    pub english: Wording,
+    /// The texts in Brazilian Portuguese.
+    pub portuguese: Wording,
+}
+
+/// How bad a state is, in ascending order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Level {
+    /// The problem is over.
+    Resolved,
+    /// Nobody needs to act.
+    Info,
+    /// Somebody should look.
+    Warning,
+    /// Somebody must act.
+    Critical,
+}
+
+/// One firing of an alert, or one event.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Part {
+    /// Identifies the part within its key. Only the size of the body limits its length.
+    pub id: String,
+    /// False for an alert that still fires.
+    pub is_over: bool,
+}
+
+/// The texts of a notice in one language. Each is Markdown of 1 to [`TEXT_BYTES`] bytes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Wording {
+    /// The whole text of the message.
+    pub message: String,
+    /// A reply in the message's thread that says what changed.
+    pub history: String,
+}
+
+pub(crate) mod color {
+    pub(crate) const RED: [u8; 3] = [0xd9, 0x2d, 0x20];
+    pub(crate) const AMBER: [u8; 3] = [0xda, 0xa0, 0x38];
+    pub(crate) const GREEN: [u8; 3] = [0x2e, 0xb8, 0x86];
+    pub(crate) const BLUE: [u8; 3] = [0x43, 0x9f, 0xe0];
+    pub(crate) const PURPLE: [u8; 3] = [0x82, 0x50, 0xdf];
+    pub(crate) const GRAY: [u8; 3] = [0x8c, 0x95, 0x9f];
+}
+
+impl Level {
+    pub(crate) const fn color(self) -> [u8; 3] {
+        match self {
+            Self::Resolved => color::GREEN,
+            Self::Info => color::BLUE,
+            Self::Warning => color::AMBER,
+            Self::Critical => color::RED,
+        }
+    }
+}
