@@ -120,7 +120,7 @@ impl Received {
                 let subject = "invited address".to_owned().into();
                 Step::PreliminaryWrite(Box::new(PreliminaryWrite {
                     author,
-                    operation: keep.into(),
+                    payload: Operation::from(keep).into(),
                     subject,
                     refusal: None,
                 }))

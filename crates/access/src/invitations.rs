@@ -1,7 +1,7 @@
 //! Who may invite whom, and how an invitation is made.
 
 use papo_chat::{ChatState, Invitation, accounts, channels, invitations};
-use papo_protocol::log::{Index, Name, NameKind};
+use papo_protocol::log::{Index, Name, NameKind, Payload};
 use papo_protocol::wire::reply::{Answer, Reason};
 use papo_protocol::wire::request::{Body, Registration};
 use papo_protocol::{INVITATION_LIFETIME, InvitationGrant, Operation, Refusal, RegistrationRule};
@@ -93,7 +93,7 @@ impl Received {
                 let subject = format!("{is_admin} {}", name.key).into();
                 return Ok(Step::PreliminaryWrite(Box::new(PreliminaryWrite {
                     author,
-                    operation,
+                    payload: Payload::Chat(operation),
                     subject,
                     refusal: None,
                 })));

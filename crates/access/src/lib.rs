@@ -19,6 +19,7 @@ mod passwords;
 mod preliminary_write;
 mod proof;
 mod reply;
+mod reports;
 mod retries;
 mod second_factor;
 mod serve;
@@ -33,6 +34,7 @@ pub use imports::EarlierImport;
 pub use media::recognise;
 pub use mentions::{IsOnline, find_mentions};
 pub use preliminary_write::PreliminaryWrite;
+pub use reports::report_payload;
 pub use serve::{Checked, Moment, Step};
 
 use std::ops::{Deref, DerefMut};

@@ -50,12 +50,12 @@ impl Received {
     fn preliminary_write(&self, chat: &ChatState, at: &Moment, query: &Query) -> Option<Step> {
         if let Query::ForgotPassword(forgot) = query {
             let name = names::refer(forgot.account.trim()).ok();
-            let operation = reset_note(forgot, chat, name.as_ref(), at.now)?.into();
+            let operation: Operation = reset_note(forgot, chat, name.as_ref(), at.now)?.into();
             // All attempts share one note, and so one mail.
             let subject = format!("{operation:?}").into();
             Some(Step::PreliminaryWrite(Box::new(PreliminaryWrite {
                 author: None,
-                operation,
+                payload: operation.into(),
                 subject,
                 refusal: None,
             })))

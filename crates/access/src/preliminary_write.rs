@@ -1,7 +1,7 @@
 //! Writes that a servidor makes for a request, before it goes on with that.
 
 use papo_chat::{ChatState, export_note, programs};
-use papo_protocol::log::{Index, RequestId, Salt, WriteRequest};
+use papo_protocol::log::{Index, Payload, RequestId, Salt, WriteRequest};
 use papo_protocol::operation::AuditNote;
 use papo_protocol::query::Query;
 use papo_protocol::wire::Secret;
@@ -15,7 +15,7 @@ use crate::{Moment, Received, Step};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PreliminaryWrite {
     pub(crate) author: Option<Index>,
-    pub(crate) operation: Operation,
+    pub(crate) payload: Payload,
     /// What must be the same, besides the request's id, for another attempt to count as a retry.
     pub(crate) subject: Secret,
     /// The answer to the request once this is written, if it does not go on.
@@ -31,7 +31,7 @@ impl PreliminaryWrite {
         refusal: Option<Refusal>,
     ) -> Step {
         let subject = chat.last_applied().to_string().into();
-        Step::PreliminaryWrite(Box::new(Self { author, operation, subject, refusal }))
+        Step::PreliminaryWrite(Box::new(Self { author, payload: operation.into(), subject, refusal }))
     }
 }
 
@@ -48,12 +48,12 @@ impl Received {
         let id =
             programs::derive_token(chat, "", preliminary.subject.reveal().as_bytes(), attempt.as_bytes());
         // An authenticated sign-on would connect its identity again, if that was disconnected meanwhile.
-        let is_sign_on = matches!(preliminary.operation, Operation::SingleSignOn(_));
+        let is_sign_on = matches!(preliminary.payload.operation(), Some(Operation::SingleSignOn(_)));
         WriteRequest {
             author: preliminary.author.map(|user| chat.accounts.account_name(user)),
             authenticated_user: preliminary.author.filter(|_| !is_sign_on),
             request_id: RequestId::Operator(id.unwrap_or_default()),
-            payload: preliminary.operation.into(),
+            payload: preliminary.payload,
             lamport: self.clock,
             salt,
         }
@@ -67,7 +67,8 @@ impl Received {
         };
         // A read is not refused for reusing a request id, so an export with other limits needs a note of its own.
         let subject = format!("{note:?}").into();
-        let preliminary = PreliminaryWrite { author: None, operation: note.into(), subject, refusal: None };
+        let preliminary =
+            PreliminaryWrite { author: None, payload: Operation::from(note).into(), subject, refusal: None };
         Ok(Some(Step::PreliminaryWrite(Box::new(preliminary))))
     }
 
@@ -85,10 +86,10 @@ impl Received {
         };
         // The log has no place for a name that nobody has.
         let user = user.filter(|user| chat.accounts.user(user).is_some());
-        let operation = AuditNote { action, user: user.map(Into::into) }.into();
+        let note = Operation::from(AuditNote { action, user: user.map(Into::into) });
         Some(PreliminaryWrite {
             author: self.authenticated_user,
-            operation,
+            payload: note.into(),
             subject: subject.to_string().into(),
             refusal: None,
         })

@@ -1,7 +1,7 @@
 //! Builds the reply to a write.
 
 use papo_chat::replica::Answer as Verdict;
-use papo_chat::{ChatState, channels, files};
+use papo_chat::{ChatState, attention, channels, files};
 use papo_protocol::log::NameKind;
 use papo_protocol::operation::OperationReply;
 use papo_protocol::wire::reply::{Answer, Reason};
@@ -67,6 +67,9 @@ impl Received {
         }
         if let Body::Write(Operation::ScheduleMessage(scheduled)) = &self.body {
             done.uncalled = uncalled_if_sent(chat, &author, &scheduled.0);
+        }
+        if let (Body::Write(operation), Some(user)) = (&self.body, self.authenticated_user) {
+            done.silenced = attention::silenced(chat, user, operation, at.now);
         }
         done
     }

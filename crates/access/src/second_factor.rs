@@ -49,7 +49,7 @@ impl Received {
         let refusal = is_wrong.then_some(Refusal::WrongCode);
         Ok(Step::PreliminaryWrite(Box::new(PreliminaryWrite {
             author: Some(user),
-            operation: code.into(),
+            payload: Operation::from(code).into(),
             subject: subject.into(),
             refusal,
         })))

@@ -1,6 +1,7 @@
 //! The stages between the arrival of a request and its write or its answer.
 
 use papo_chat::replica::ClientRequest;
+use papo_chat::reports::ReportWrite;
 use papo_chat::{ChatState, Password, credentials};
 use papo_protocol::clock::WallTime;
 use papo_protocol::log::{Index, RequestId, Salt, WriteRequest};
@@ -20,7 +21,7 @@ const BEFORE_PROOF: [Stage; 3] =
     [Received::login_step, Received::provider_step, Received::ended_session_step];
 
 /// The writes of a proven author that cannot take the fast path.
-const FOR_WRITES: [Stage; 8] = [
+const FOR_WRITES: [Stage; 9] = [
     Received::second_factor_step,
     Received::token_step,
     Received::password_step,
@@ -28,6 +29,7 @@ const FOR_WRITES: [Stage; 8] = [
     Received::setup_step,
     Received::mail_step,
     Received::identity_step,
+    Received::report_step,
     Received::checked_elsewhere,
 ];
 
@@ -73,6 +75,8 @@ pub enum Step {
     Hash(Secret),
     /// Log this, note that in the request, then call [`Received::step`] again.
     PreliminaryWrite(Box<PreliminaryWrite>),
+    /// The same with [this write](PreliminaryWrite::of_report), which counts against quotas like a message.
+    Report(Box<ReportWrite>),
     /// Look up the entry that the write refers to, then call [`Received::authorize`].
     LookUp(Index),
     /// Search the log for this message. Submit the write only if it is not there.

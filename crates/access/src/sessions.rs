@@ -39,12 +39,13 @@ impl Received {
         Ok(is_repeated.then(|| Step::Answer(self.done(chat, at))))
     }
 
-    /// Tells a read about devices or calls from which device it comes. A token is none.
+    /// Tells a read about devices, calls or pushes from which device it comes. A token is none.
     pub(crate) fn tell_session(&self, query: &mut Query, session: Option<SessionClaims>) {
         let device = session.filter(|_| !self.has_token());
         match query {
             Query::ListDevices(list) => list.asker = device,
             Query::JoinCall(join) => join.asker = device,
+            Query::PushStatus(status) => status.asker = device,
             _ => {}
         }
     }

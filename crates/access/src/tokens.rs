@@ -64,10 +64,11 @@ impl Received {
         Ok(())
     }
 
-    /// Makes the request a message of its hook, in the hook's channel, or the preview or the file of one. Otherwise a hook can only
-    /// ask for `features`, which shows a gateway that the token is valid.
+    /// Makes the request a message of its hook, in the hook's channel, or the preview or the file of one, or its report. Otherwise a
+    /// hook can only ask for `features`, which shows a gateway that the token is valid.
     pub(crate) fn prove_hook(&mut self, chat: &ChatState) -> Result<(), Reason> {
         let hook = self.session.as_deref().and_then(|token| programs::verify_hook(chat, token));
+        let id = self.session.as_deref().and_then(|token| chat.programs.token_id(token));
         match (hook, &mut self.request.body) {
             (Some((user, channel)), Body::Write(Operation::SendToChannel(message)))
                 if message.extensions.reply_to.is_none() =>
@@ -86,6 +87,11 @@ impl Received {
                     | Operation::CancelUpload(_),
                 ),
             ) => {
+                (self.author, self.authenticated_user) = (Some(chat.accounts.account_name(user)), Some(user));
+                Ok(())
+            }
+            (Some((user, _)), Body::Write(Operation::Report(report))) => {
+                report.0.hook = id.unwrap_or(0);
                 (self.author, self.authenticated_user) = (Some(chat.accounts.account_name(user)), Some(user));
                 Ok(())
             }

@@ -52,6 +52,7 @@ impl Received {
             find_mentions(chat, self.request.author.as_ref(), operation, is_online);
             operation.handler_mut().use_random(salt);
             operation.rule_mut().use_state(chat);
+            operation.rule_mut().use_author(chat, self.request.authenticated_user.unwrap_or(0));
         }
         let mut extras = MessageExtras {
             no_preview: self.extras.no_preview,

@@ -100,6 +100,15 @@ impl Live {
                 Change::Scheduled { user } => {
                     self.signal(chat, ConversationId::User(user), Signal::ScheduledChanged);
                 }
+                Change::NotifiedAnyway { user, author, message, conversation } => {
+                    let signal = Signal::NotifiedAnyway {
+                        user: chat.accounts.user_names().display(author).to_owned(),
+                        target: message,
+                        channel: channels::conversation_keys(chat, conversation).0,
+                        at: update.index,
+                    };
+                    self.signal(chat, ConversationId::User(user), signal);
+                }
                 Change::Emoji { removed } => {
                     let signal = Signal::EmojiChanged { removed: removed.map(|file| file.to_string()) };
                     self.signal_everybody(chat, &signal);

@@ -13,7 +13,7 @@ use crate::views::Change;
 use crate::{
     ChatState, ContentHash, RecordedOutcome, Rules, ViewUpdate, accounts, administration, apps, calls,
     channels, credentials, files, invitations, logins, mail, messages, preferences, previews, records,
-    recovery, retention, schedule, timekeeping, usage,
+    recovery, reports, retention, schedule, timekeeping, usage,
 };
 
 /// The result of applying one entry.
@@ -224,16 +224,18 @@ impl ChatState {
                     keywords,
                     call,
                     keeps_tokens,
+                    report,
                 } = entry.extras();
                 if writing.after.is_none() {
                     self.apps.require_allowance(operation, context)?;
                 }
                 let ends_tokens = !keeps_tokens && recovery::will_end_tokens(self, operation, context);
                 let appointments = self.accounts.appointments();
-                match scheduled {
-                    Some(scheduled) => schedule::send_scheduled(self, scheduled, operation, context)?,
-                    None if call => calls::start_call(self, operation, context)?,
-                    None => messages::apply_writing(self, operation, context, writing)?,
+                match (scheduled, report) {
+                    (Some(scheduled), _) => schedule::send_scheduled(self, scheduled, operation, context)?,
+                    (None, Some(report)) => reports::apply_reported(self, &report, operation, context)?,
+                    (None, None) if call => calls::start_call(self, operation, context)?,
+                    (None, None) => messages::apply_writing(self, operation, context, writing)?,
                 }
                 if ends_tokens {
                     recovery::end_tokens_with_sessions(self, context.author);

@@ -20,18 +20,19 @@
 //! | `timekeeping` | what the log knows of the wall clocks |
 //! | `accounts` | who exists: names, roles, profiles, the directory |
 //! | `channels` | channels and groups, members, guests, permissions, topics |
+//! | `handles` | names such as `@designers`, which mention the members of a channel |
 //! | `programs` | bots, hooks and tokens |
 //! | `credentials` | passwords, identities, second factors, sessions and devices |
 //! | `matching` | which account belongs to a person whom another system describes |
 //! | `outbox` | the mails that wait to be sent |
 //! | `invitations` | who may come in |
-//! | `handles` | names such as `@designers`, which mention the members of a channel |
 //! | `files` | uploads, profile pictures, custom emoji |
 //! | `records` | entries as users see them, with names instead of ids |
 //! | `preferences` | what each person has chosen |
 //! | `messages` | sending, editing, deleting, reactions, pins |
 //! | `previews` | the titles and descriptions of links |
-//! | `schedule` | messages that are sent later |
+//! | `reports` | one message for each alert of a hook, and the end of its calls |
+//! | `schedule` | messages that are sent later, and what repeats |
 //! | `calls` | who may be in a call, for whom it rings, and when it ends |
 //! | `history` | reading messages |
 //! | `attention` | what is unread, reminders, presence, notifications |
@@ -110,6 +111,7 @@ pub mod records;
 pub mod recovery;
 pub mod repair;
 pub mod replica;
+pub mod reports;
 mod requests;
 mod restore;
 pub mod retention;

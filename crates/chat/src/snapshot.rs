@@ -33,6 +33,7 @@ impl ChatState {
         self.programs.load(texts)?;
         self.files.load(texts)?;
         self.preferences.load(texts)?;
+        self.schedule.repetitions.load(texts)?;
         self.apps.load(texts)?;
         self.credentials.load(texts)?;
         self.invitations.load(texts)?;

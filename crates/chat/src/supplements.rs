@@ -1,6 +1,6 @@
 //! The records that a backup adds to an entry, for what a restore could not work out from the entry's own record.
 //!
-//! A supplement is derived from the views, and has the index, the time and the clock of its entry.
+//! A supplement is derived from the views or the state, and has the index, the time and the clock of its entry.
 
 use std::collections::BTreeMap;
 
@@ -15,7 +15,7 @@ use crate::administration::audit::{actor_of, details_of, is_import};
 use crate::consequences::Act;
 use crate::views::rosters::{is_roster, members_at};
 use crate::views::{Call, List, Order, Rows, UnnamedCall};
-use crate::{ChatState, administration, invitations};
+use crate::{ChatState, administration, invitations, reports};
 
 /// What the views know about a page of entries.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -82,7 +82,10 @@ impl ChatState {
         let act = found.acts.get(&entry.index).filter(is_lost).map(|act| self.past_act(entry, *act));
         let calls = found.calls.get(&entry.index).filter(|_| is_exported);
         let calls = calls.and_then(|calls| self.past_calls(entry, calls));
-        act.iter().chain(calls.iter().flatten()).filter_map(|entry| self.with_provenance(entry)).collect()
+        let key = reports::key_for_backup(self, entry)
+            .map(|key| supplement(entry, entry.author.id(entry.index), key.into()));
+        let all = act.iter().chain(&key).chain(calls.iter().flatten());
+        all.filter_map(|entry| self.with_provenance(entry)).collect()
     }
 
     /// Whether restoring the exported record of an entry repeats its act.

@@ -132,6 +132,7 @@ pub const fn signal_name(signal: &Signal) -> &'static str {
         Signal::AssistantPrompts { .. } => "assistant_prompts",
         Signal::CallChanged(_) => "call_changed",
         Signal::CallEnded { .. } => "call_ended",
+        Signal::NotifiedAnyway { .. } => "notified_anyway",
     }
 }
 

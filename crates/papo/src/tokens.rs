@@ -194,7 +194,7 @@ fn print_secret(done: OperationReply) -> Result<(), Failure> {
 
 /// One row for each token, and one for each bot that has none.
 fn table(TokenList { tokens, bots, .. }: &TokenList, limited: &ReadTokenList) -> String {
-    let row = |TokenInfo { id, name, user, channel, created, bot, by }: &TokenInfo| {
+    let row = |TokenInfo { id, name, user, channel, created, bot, by, .. }: &TokenInfo| {
         let (kind, purpose) = match channel {
             Some(channel) => ("hook", format!("#{channel}")),
             None => (if *bot { "bot" } else { "person" }, name.clone()),

@@ -434,6 +434,21 @@ refusals! {
     /// The names of accounts and channels take their part of the memory.
     NamesFull = 184, "names_full", "O chat tem tantos nomes de contas e canais quantos cabem na memória dos servidores. Um administrador pode apagar alguns, e quem opera o chat pode dar mais memória.",
         "The chat has as many names of accounts and channels as the memory of its servers holds. An administrator can delete some, and its operator can add memory.";
+    /// Another report for the same key, or a call, has come between the decision about this one and its entry.
+    ReportOvertaken = 200, "report_overtaken", "Outra entrega sobre o mesmo assunto chegou ao mesmo tempo. Tente de novo.",
+        "Another delivery about the same thing arrived at the same time. Try again.";
+    /// No browser of the author gets pushes.
+    NoSubscription = 201, "no_subscription", "Nenhum navegador seu recebe notificações push. Ative-as em um antes.",
+        "None of your browsers gets pushes. Turn on notifications in one first.";
+    /// The person does not let others notify them while they are silenced.
+    NotifyAnywayForbidden = 202, "notify_anyway_forbidden", "Esta pessoa não permite ser notificada enquanto está em silêncio.",
+        "This person does not let others notify them while they are silenced.";
+    /// The author has notified that person anyway within the last day.
+    NotifiedAnywayToday = 203, "notified_anyway_today", "Você já notificou esta pessoa mesmo assim nas últimas 24 horas.",
+        "You have already notified this person anyway in the last 24 hours.";
+    /// A scheduled message has files, or is a part of a long text.
+    CannotRepeat = 204, "cannot_repeat", "Uma mensagem com arquivos, ou em várias partes, não pode se repetir.",
+        "A message with files, or in several parts, cannot repeat.";
 }
 
 /// An outcome as a number. It is part of the state's digest.

@@ -200,11 +200,23 @@ pub enum Signal {
         /// The people for whom it rang, and who never joined.
         missed: Vec<String>,
     },
+    /// Somebody wants the receiver to be notified of a message, whatever the hour is.
+    NotifiedAnyway {
+        /// The author of the message.
+        user: String,
+        /// Its index.
+        target: Index,
+        /// The channel; `None` in a private conversation with the receiver.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        channel: Option<String>,
+        /// The index of the `notify_anyway`, which its push has too.
+        at: Index,
+    },
 }
 
 impl Signal {
     /// The values of `service` that signals have.
-    pub const WIRE_NAMES: [&str; 19] = [
+    pub const WIRE_NAMES: [&str; 20] = [
         "read",
         "typing",
         "member_joined",
@@ -224,5 +236,6 @@ impl Signal {
         "assistant_prompts",
         "call_changed",
         "call_ended",
+        "notified_anyway",
     ];
 }

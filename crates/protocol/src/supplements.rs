@@ -6,6 +6,7 @@ impl Operation {
         match self {
             Self::PastAct(act) => Some(act.0.number),
             Self::PastCalls(calls) => Some(calls.number),
+            Self::HookKey(key) => Some(key.state.key),
             _ => None,
         }
     }

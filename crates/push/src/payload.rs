@@ -37,6 +37,7 @@ pub(crate) fn route(notification: &Notification) -> String {
         Route::Channel(name) => ('c', name),
         Route::Private(name) => ('p', name),
         Route::Reminder { link, .. } | Route::LateMention { link, .. } => ('m', link),
+        Route::Test | Route::SignIn => return "#/".to_owned(),
     };
     let thread = notification.thread.map(|root| format!("/t/{root}")).unwrap_or_default();
     format!("#/{kind}/{}{thread}", utf8_percent_encode(name, COMPONENT))
@@ -52,8 +53,12 @@ pub fn payload(notification: &Notification, page: &str, language: &str) -> Optio
     match notification.route {
         Route::Reminder { message, .. } => data["reminder"] = message.into(),
         Route::LateMention { message, .. } => data["late"] = message.into(),
+        Route::Test => data["test"] = true.into(),
+        Route::SignIn => data["sign_in"] = true.into(),
         Route::Channel(_) | Route::Private(_) => {}
     }
+    let (title, text) = fixed_text(&notification.route, language)
+        .map_or((&*notification.title, &*text), |text| ("Papo", text));
     // Escapes make the size hard to predict.
     (0..5).find_map(|halvings| {
         let json = json!({
@@ -61,7 +66,7 @@ pub fn payload(notification: &Notification, page: &str, language: &str) -> Optio
             // Safari then asks the worker, which knows what has rung already.
             "mutable": true,
             "notification": {
-                "title": shorten(&notification.title, MAX_TITLE >> halvings),
+                "title": shorten(title, MAX_TITLE >> halvings),
                 "body": shorten(text.trim(), MAX_BODY >> halvings),
                 "navigate": format!("{page}{route}"),
                 "tag": route,
@@ -71,6 +76,21 @@ pub fn payload(notification: &Notification, page: &str, language: &str) -> Optio
         });
         Some(json.to_string()).filter(|json| json.len() <= MAX_PAYLOAD)
     })
+}
+
+/// What a push without a message says.
+fn fixed_text(route: &Route, language: &str) -> Option<&'static str> {
+    let (english, portuguese) = match route {
+        Route::Test => (
+            "This is a test. Pushes reach this device.",
+            "Isto é um teste. As notificações chegam a este aparelho.",
+        ),
+        Route::SignIn => ("Sign in to read a new message.", "Entre para ler uma nova mensagem."),
+        Route::Channel(_) | Route::Private(_) | Route::Reminder { .. } | Route::LateMention { .. } => {
+            return None;
+        }
+    };
+    Some(if language.starts_with("pt") { portuguese } else { english })
 }
 
 /// Puts a word in place of the address that ends a forward. The original stays out, since a push cannot be taken back.

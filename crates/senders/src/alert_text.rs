@@ -5,7 +5,8 @@ use std::cmp::Reverse;
 use crate::alerts::{Alert, Group, Labels, Status};
 use crate::language::Language;
 use crate::markdown::{self, LINES_BYTES, SEPARATOR, TITLE_BYTES, headline, plain, row};
-use crate::notice::{Level, Wording};
+use crate::notice::Wording;
+use papo_protocol::Severity;
 
 /// The most firing alerts that a message lists.
 const MESSAGE_ALERTS: usize = 10;
@@ -19,10 +20,10 @@ const SUMMARIES: [&str; 3] = ["summary", "description", "message"];
 pub(crate) fn wording(group: &Group, silence_url: &str, language: Language) -> Wording {
     let mut firing: Vec<_> = group.with_status(Status::Firing).collect();
     // The alerts that caused a mention must not be among those that are left out.
-    firing.sort_by_cached_key(|alert| Reverse((alert.level(), alert.time())));
+    firing.sort_by_cached_key(|alert| Reverse((alert.severity(), alert.time())));
     let writer = Writer {
         group,
-        level: group.level(),
+        severity: group.severity(),
         common: group.common_labels(),
         firing,
         resolved: group.with_status(Status::Resolved).collect(),
@@ -33,7 +34,7 @@ pub(crate) fn wording(group: &Group, silence_url: &str, language: Language) -> W
 
 struct Writer<'a> {
     group: &'a Group,
-    level: Level,
+    severity: Severity,
     common: Labels,
     /// The worst first, and among equals the newest.
     firing: Vec<&'a Alert>,
@@ -44,7 +45,7 @@ struct Writer<'a> {
 impl Writer<'_> {
     fn message(&self, silence_url: &str) -> String {
         let mut lines = vec![self.first_line()];
-        if self.level == Level::Resolved {
+        if self.severity == Severity::Resolved {
             if let [alert] = self.resolved[..] {
                 lines.push(item(&self.describe(alert)));
             }
@@ -59,8 +60,8 @@ impl Writer<'_> {
 
     fn first_line(&self) -> String {
         let name = self.common.get("alertname").map(|name| markdown::name(name)).unwrap_or_default();
-        let count = match self.level {
-            Level::Resolved => self.resolved.len(),
+        let count = match self.severity {
+            Severity::Resolved => self.resolved.len(),
             _ => self.firing.len(),
         };
         let count = match count.saturating_add(self.truncated()) {
@@ -72,18 +73,18 @@ impl Writer<'_> {
     }
 
     fn state(&self) -> &'static str {
-        match self.level {
-            Level::Resolved => self.language.pick("Resolved", "Resolvido"),
+        match self.severity {
+            Severity::Resolved => self.language.pick("Resolved", "Resolvido"),
             _ => self.language.pick("Firing", "Disparado"),
         }
     }
 
     fn severity(&self) -> &'static str {
-        match self.level {
-            Level::Resolved => "",
-            Level::Info => self.language.pick("info", "informativo"),
-            Level::Warning => self.language.pick("warning", "aviso"),
-            Level::Critical => self.language.pick("critical", "crítico"),
+        match self.severity {
+            Severity::Resolved => "",
+            Severity::Info => self.language.pick("info", "informativo"),
+            Severity::Warning => self.language.pick("warning", "aviso"),
+            Severity::Critical => self.language.pick("critical", "crítico"),
         }
     }
 
@@ -168,7 +169,7 @@ impl Writer<'_> {
     fn history(&self) -> String {
         let resolved = self.language.pick("Resolved", "Resolvido");
         let mut lines = Vec::new();
-        if self.level == Level::Resolved {
+        if self.severity == Severity::Resolved {
             lines.push(headline(resolved, ""));
         } else {
             let count = self.firing.len().saturating_add(self.truncated()).to_string();

@@ -2,13 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use papo_protocol::Severity;
 use serde::Deserialize;
 use serde_json::json;
 
 use crate::alert_text;
 use crate::error::FormatError;
 use crate::language::Language;
-use crate::notice::{Level, Notice, Part};
+use crate::notice::{Notice, Part, color_of};
 use crate::time::Time;
 
 pub(crate) type Labels = BTreeMap<String, String>;
@@ -67,11 +68,11 @@ impl Alert {
         texts.find(|text| !text.trim().is_empty()).map_or("", String::as_str)
     }
 
-    pub(crate) fn level(&self) -> Level {
+    pub(crate) fn severity(&self) -> Severity {
         match self.labels.get("severity").map(|severity| severity.to_ascii_lowercase()).as_deref() {
-            Some("info" | "none") => Level::Info,
-            Some("warning") => Level::Warning,
-            _ => Level::Critical,
+            Some("info" | "none") => Severity::Info,
+            Some("warning") => Severity::Warning,
+            _ => Severity::Critical,
         }
     }
 
@@ -106,11 +107,11 @@ impl Group {
     }
 
     /// A resolved group counts as resolved even if it was truncated, because no later delivery would confirm it.
-    pub(crate) fn level(&self) -> Level {
+    pub(crate) fn severity(&self) -> Severity {
         match self.status {
-            Status::Resolved => Level::Resolved,
+            Status::Resolved => Severity::Resolved,
             Status::Firing => {
-                self.with_status(Status::Firing).map(Alert::level).max().unwrap_or(Level::Critical)
+                self.with_status(Status::Firing).map(Alert::severity).max().unwrap_or(Severity::Critical)
             }
         }
     }
@@ -120,18 +121,18 @@ impl Group {
         if self.alerts.is_empty() {
             return Err(FormatError::NoAlerts);
         }
-        let level = self.level();
+        let severity = self.severity();
         // Each alert adds one when it fires, and one more when it is resolved.
         let changes = self.alerts.len() + self.with_status(Status::Resolved).count();
         Ok(Notice {
             // The receiver's name can separate two installations. `externalURL` would also separate the replicas of one.
             key: format!("{key_prefix}:{}:{}", json!(self.receiver), self.group_key),
-            level,
+            severity,
             time: self.alerts.iter().filter_map(Alert::time).max(),
             step: u32::try_from(changes).unwrap_or(u32::MAX).saturating_add(self.truncated_alerts),
             parts: self.alerts.iter().map(Alert::part).collect(),
             only_updates: false,
-            color: level.color(),
+            color: color_of(severity),
             english: alert_text::wording(self, silence_url, Language::English),
             portuguese: alert_text::wording(self, silence_url, Language::Portuguese),
         })

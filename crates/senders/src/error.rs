@@ -24,6 +24,12 @@ pub enum FormatError {
     /// A group has no alerts.
     #[error("The list `alerts` is empty.")]
     NoAlerts,
+    /// A message with a key has an unknown state.
+    #[error("`state` must be `firing`, `warning`, `info` or `resolved`.")]
+    State,
+    /// A message with a key has a time that cannot be read.
+    #[error("`time` must be a time such as 2027-01-04T09:00:00Z, or seconds since 1970.")]
+    Time,
 }
 
 impl FormatError {
@@ -43,6 +49,10 @@ impl FormatError {
                 format!("Um valor não segue o formato do {sender}: erro na linha {line}, coluna {column}.")
             }
             Self::NoAlerts => "A lista `alerts` está vazia.".to_owned(),
+            Self::State => "`state` deve ser `firing`, `warning`, `info` ou `resolved`.".to_owned(),
+            Self::Time => {
+                "`time` deve ser um horário como 2027-01-04T09:00:00Z, ou segundos desde 1970.".to_owned()
+            }
         }
     }
 }

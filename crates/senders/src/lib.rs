@@ -1,4 +1,4 @@
-//! Translates the webhooks of Alertmanager, Grafana and GitHub into notices.
+//! Translates the webhooks of Alertmanager, Grafana and GitHub, and messages with a key, into notices.
 //!
 //! A [`Notice`] is the present state of one thing, such as a group of alerts or a pull request. It depends only on the delivery, so a
 //! repeated delivery gives an equal notice. Every text in a payload may come from a stranger, and stays plain text.
@@ -12,6 +12,7 @@ mod grafana;
 mod language;
 mod markdown;
 mod notice;
+mod own_key;
 mod time;
 
 use std::borrow::Cow;
@@ -20,7 +21,8 @@ use serde::Deserialize;
 use serde::de::IgnoredAny;
 
 pub use crate::error::FormatError;
-pub use crate::notice::{Level, Notice, Part, TEXT_BYTES, Wording};
+pub use crate::notice::{Notice, Part, TEXT_BYTES, Wording};
+pub use crate::own_key::OwnKey;
 
 const BYTE_ORDER_MARK: &[u8] = "\u{feff}".as_bytes();
 

@@ -1,6 +1,8 @@
 //! The type that every format is translated into.
 
-/// The most bytes of each text in a [`Wording`].
+use papo_protocol::Severity;
+
+/// The most bytes of each text that is written here.
 pub const TEXT_BYTES: usize = 6000;
 
 /// The state of one thing, which has one message.
@@ -9,7 +11,7 @@ pub struct Notice {
     /// What the message is about, after the name of the format. Only the size of the body limits its length.
     pub key: String,
     /// How bad the state is.
-    pub level: Level,
+    pub severity: Severity,
     /// When the state began, in microseconds since 1970 by the sender's clock.
     pub time: Option<i64>,
     /// Orders two states with the same time.
@@ -26,19 +28,6 @@ pub struct Notice {
     pub portuguese: Wording,
 }
 
-/// How bad a state is, in ascending order.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Level {
-    /// The problem is over.
-    Resolved,
-    /// Nobody needs to act.
-    Info,
-    /// Somebody should look.
-    Warning,
-    /// Somebody must act.
-    Critical,
-}
-
 /// One firing of an alert, or one event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Part {
@@ -48,7 +37,7 @@ pub struct Part {
     pub is_over: bool,
 }
 
-/// The texts of a notice in one language. Each is Markdown of 1 to [`TEXT_BYTES`] bytes.
+/// The texts of a notice in one language. Each is Markdown, and not empty.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Wording {
     /// The whole text of the message.
@@ -66,13 +55,11 @@ pub(crate) mod color {
     pub(crate) const GRAY: [u8; 3] = [0x8c, 0x95, 0x9f];
 }
 
-impl Level {
-    pub(crate) const fn color(self) -> [u8; 3] {
-        match self {
-            Self::Resolved => color::GREEN,
-            Self::Info => color::BLUE,
-            Self::Warning => color::AMBER,
-            Self::Critical => color::RED,
-        }
+pub(crate) const fn color_of(severity: Severity) -> [u8; 3] {
+    match severity {
+        Severity::Resolved => color::GREEN,
+        Severity::Info => color::BLUE,
+        Severity::Warning => color::AMBER,
+        Severity::Critical => color::RED,
     }
 }

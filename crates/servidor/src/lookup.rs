@@ -186,8 +186,12 @@ impl Lookup {
                         matches!(&*operation, Operation::Interact(request) if request.view.is_some());
                     let mut entry =
                         tables.entry(index).filter(|entry| is_view || was_accepted(tables, entry));
-                    if let (Some(entry), Operation::EditMessage(_) | Operation::MentionNewcomer(_)) =
-                        (&mut entry, &*operation)
+                    if let (
+                        Some(entry),
+                        Operation::EditMessage(_)
+                        | Operation::MentionNewcomer(_)
+                        | Operation::NotifyAnyway(_),
+                    ) = (&mut entry, &*operation)
                     {
                         present_with_mentions(tables, entry);
                     }

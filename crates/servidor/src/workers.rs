@@ -19,6 +19,7 @@ mod purge;
 mod repair;
 mod retention;
 mod schedule;
+mod silence;
 mod surveys;
 mod timers;
 
@@ -43,6 +44,7 @@ use self::purge::Purger;
 pub use self::repair::Repair;
 use self::retention::Retention;
 use self::schedule::ScheduledMessages;
+use self::silence::Silences;
 pub(crate) use self::surveys::HealthSurveys;
 pub use self::timers::Timers;
 use crate::lookup::OwnFound;
@@ -78,6 +80,7 @@ pub struct Workers {
     bulk_deletion: BulkDeleter,
     clearing: Clearer,
     schedule: ScheduledMessages,
+    silences: Silences,
     purge: Purger,
     /// Markers, timers and the purge have no pace of their own, so they wait until then after a failure of any of them.
     paused_until: Instant,
@@ -105,6 +108,7 @@ impl Workers {
         self.bulk_deletion.keep_up(cx);
         self.clearing.keep_up(cx);
         self.schedule.keep_up(cx);
+        self.silences.keep_up(cx, is_serving);
         self.mail.keep_up(cx, live, is_serving);
     }
 
@@ -151,6 +155,7 @@ impl Workers {
         self.retention.decided(now, token, is_done);
         self.bulk_deletion.decided(now, token, verdict);
         self.clearing.decided(now, token, verdict);
+        self.silences.decided(token);
         let may_pause = self.timers.decided(token, verdict)
             || self.purge.decided(token)
             || self.markers.decided(live, token, is_done);

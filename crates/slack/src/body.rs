@@ -24,6 +24,8 @@ const VIEW: &str = "view";
 const CONTENT: &[&str] =
     &["text", "markdown_text", "mrkdwn", "link_names", "blocks", "attachments", "fallback"];
 const OF_MATTERMOST: &[&str] = &["props", "priority"];
+/// With these, a hook changes an earlier message.
+pub(crate) const OF_REPORT: [&str; 3] = ["key", "state", "time"];
 const OF_WEB_API: &[&str] = &[
     "token",
     "channel",
@@ -200,7 +202,7 @@ fn from_form(body: &[u8], text: &str, content_type: &str, reading: Reading) -> R
             files.push(value);
         } else if is_content
             || name == VIEW
-            || [OF_WEB_API, OF_ATTACHMENT, OF_BOTS].iter().any(|keys| keys.contains(&&*name))
+            || [OF_WEB_API, OF_ATTACHMENT, OF_BOTS, &OF_REPORT].iter().any(|keys| keys.contains(&&*name))
         {
             let is_abridged = reading == Reading::BothEnds && name != "payload";
             fields
@@ -239,7 +241,7 @@ fn from_json(text: &str, reading: Reading) -> Result<Payload, PayloadError> {
         Err(error) => return Err(error.into()),
     };
     // Senders also keep data of their own under these names. It must neither crowd out the content nor get it refused.
-    for keys in [OF_WEB_API, OF_MATTERMOST, OF_ATTACHMENT, OF_BOTS] {
+    for keys in [&OF_REPORT, OF_WEB_API, OF_MATTERMOST, OF_ATTACHMENT, OF_BOTS] {
         if let Ok(Value::Object(more)) = parse(&json, Some(keys), &arguments) {
             arguments.extend(more);
         } else if [OF_MATTERMOST, OF_ATTACHMENT].contains(&keys) && !transcript::of(&json, keys).is_empty() {

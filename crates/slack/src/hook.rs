@@ -7,7 +7,7 @@ use serde_json::{Map, Value};
 use crate::fields::LONG_BYTES;
 use crate::fields::Origin::Hook;
 use crate::mrkdwn::{Dialect, convert};
-use crate::{Message, PayloadError, attachment, blocks, body, calls, color, elements};
+use crate::{Keyed, Message, PayloadError, attachment, blocks, body, calls, color, elements};
 
 /// The parts of an attachment that may stand at the top of a body. Two come before the text, and two after it.
 const AROUND_TEXT: [&[&str]; 4] = [
@@ -28,12 +28,13 @@ pub(crate) struct Draft {
 pub(crate) fn message(body: &[u8], content_type: &str) -> Result<Message, PayloadError> {
     let arguments = body::arguments(body, content_type)?;
     let unfurls_links = unfurls_links(&arguments);
+    let keyed = keyed(&arguments);
     let mut shown = draft(&arguments, MESSAGE_BYTES).ok_or(PayloadError::NoText)?;
     let lacks_end = body::is_cut(&arguments) || calls::length(&shown.markdown) > LONG_BYTES;
     // Each reading of a long body takes megabytes.
     drop(arguments);
     if let Some(text) = shown.whole_message().filter(|_| !lacks_end) {
-        return Ok(Message { text, color: shown.color, unfurls_links, whole_text: None });
+        return Ok(Message { text, color: shown.color, unfurls_links, whole_text: None, keyed });
     }
     let abridged =
         lacks_end.then(|| draft(&body::abridged_arguments(body, content_type).ok()?, MESSAGE_BYTES));
@@ -46,7 +47,14 @@ pub(crate) fn message(body: &[u8], content_type: &str) -> Result<Message, Payloa
         color: shown.color,
         unfurls_links,
         whole_text: Some(body::whole_text(body, content_type)?),
+        keyed,
     })
+}
+
+fn keyed(arguments: &Map<String, Value>) -> Option<Keyed> {
+    let text = |name| arguments.get(name).map(|value| Hook.text(value).trim().to_owned());
+    let [key, state, time] = body::OF_REPORT.map(|name| text(name).unwrap_or_default());
+    (!key.is_empty()).then_some(Keyed { key, state, time })
 }
 
 impl Draft {

@@ -67,6 +67,17 @@ pub struct Message {
     pub unfurls_links: bool,
     /// The [`whole_text`], if `text` lacks some of it.
     pub whole_text: Option<String>,
+    /// What it says about the message that it is to change, if it has a `key`.
+    pub keyed: Option<Keyed>,
+}
+
+/// The fields of a hook's payload that name an earlier message and its new state. One that is missing is empty.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[allow(missing_docs, reason = "each has the name of its field")]
+pub struct Keyed {
+    pub key: String,
+    pub state: String,
+    pub time: String,
 }
 
 /// Why a request's body gives no message. It never quotes the body.

@@ -34,12 +34,13 @@ pub const CHANNELS: [&str; 4] = ["geral", "cofre", "obras", "sala"];
 /// The names that [`MemoryChat::act`] gives to bots, hooks and tokens.
 const BOTS: [&str; 2] = ["robo", "alertas"];
 /// These are not drawn, because no user can write them, or only a coordinator carries them out.
-const WITHOUT_AUTHOR: [&str; 10] = [
+const WITHOUT_AUTHOR: [&str; 11] = [
     "accept_clock",
     "call_answer",
     "delete_creations",
     "export_note",
     "file_text",
+    "hook_key",
     "make_public",
     "past_act",
     "past_calls",
@@ -146,6 +147,7 @@ impl MemoryChat {
         }
         rule.use_random(self.salt());
         rule.use_state(&self.state);
+        rule.use_author(&self.state, self.user(author).unwrap_or(0));
         if let Some((prefix, digest)) = rule.token_mut() {
             *digest =
                 TokenDigest::of(&format!("{prefix}{}.{}", self.time.as_nanos(), self.state.last_applied()));
@@ -490,6 +492,9 @@ impl MemoryChat {
         }
         if crate::everyday::SERVICES.contains(&service) {
             return crate::everyday::act(self, service, author, &channel, random);
+        }
+        if crate::incidents::SERVICES.contains(&service) {
+            return crate::incidents::act(self, service, [author, user], &channel, random);
         }
         if service == "time_zone" {
             let zone = random.choice([Some("Asia/Tokyo"), Some("UTC"), None]);

@@ -20,6 +20,7 @@ mod corruption;
 mod everyday;
 mod golden;
 mod identities;
+mod incidents;
 mod marks;
 mod orphans;
 pub mod samples;

@@ -12,7 +12,7 @@ use papo_protocol::query::{Query, QueryReply};
 use papo_protocol::voters::{DiskId, ServerId, Voter};
 use papo_protocol::{
     CLUSTER_VERSION, ClockReading, Expiry, FileId, FileLimits, FileUpkeep, ForkStep, Media, Operation,
-    Refusal, Reservation, RestoreStep, Signal, SweptAccount, SweptBlock, Timeline,
+    Refusal, Reported, Reservation, RestoreStep, Signal, SweptAccount, SweptBlock, Timeline, TokenDigest,
 };
 use serde_json::{Value, json};
 
@@ -92,6 +92,14 @@ fn own_keys(service: &str, bot: &str, text: &str) -> Value {
             "session": {"user": 7, "valid_from": 7, "until": TIME, "id": 9}, "sort": 1, "label": r#"{"program":"firefox"}"#,
         }),
         "status_ended" => json!({"person": 7}),
+        "report" => json!({
+            "state": reported_state(), "english": {"message": text, "history": text}, "portuguese": {"message": text, "history": text},
+        }),
+        "hook_key" => json!({"hook": 7, "state": reported_state()}),
+        "hook_settings" => json!({"notify": [bot], "expect_every": 300, "language": "pt"}),
+        "allow_notify_anyway" => json!({"allowed": true}),
+        "repeat" => json!({"rule": {"weekdays": [1, 5], "time": "09:00", "time_zone": "America/Sao_Paulo"}}),
+        "next_time" => json!({"at": TIME}),
         "listen" => json!({"keep_position": true}),
         "handle" | "free_handle" => json!({"handle": "equipe"}),
         "schedule" => json!({"dst": null, "at": "2025-11-10T12:00:00.000000Z", "files": [FILE]}),
@@ -104,6 +112,10 @@ fn own_keys(service: &str, bot: &str, text: &str) -> Value {
         "mail_note" => json!({"happening": "sent", "people": [7], "entry": 2, "language": "pt"}),
         _ => json!({}),
     }
+}
+
+fn reported_state() -> Value {
+    json!({"key": 5, "severity": "warning", "order": [1_762_204_447_123_456_i64, 3], "digest": 6, "firing_count": 1, "firing": [8], "over": [9]})
 }
 
 /// Returns the operations that a cluster version introduced or gave new fields.
@@ -517,6 +529,8 @@ pub fn signals(
         });
         serde_json::from_value(keys).expect("its keys are among these")
     });
+    let urged =
+        Signal::NotifiedAnyway { user: user.clone(), target: 2, channel: channel.clone(), at: 70_000 };
     [
         Signal::Read { channel: channel.clone(), with, thread, upto: 70_000 },
         Signal::Typing { user: user.clone(), channel: channel.clone(), thread },
@@ -544,6 +558,7 @@ pub fn signals(
         prompts,
         call_changed,
         call_ended,
+        urged,
     ]
 }
 
@@ -751,6 +766,55 @@ fn with_call(first: Index) -> [(Option<Name>, RequestId, Payload); 2] {
         (Some(name("dora")), RequestId::Client("chamada".to_owned()), Payload::message(start, extras)),
         (None, RequestId::Operator("chamada".to_owned()), end.into()),
     ]
+}
+
+/// Returns the writes of a hook with a key, and of somebody on call. The first becomes the entry `first`.
+fn with_incident(first: Index) -> Vec<(Option<Name>, RequestId, Payload)> {
+    let digest = TokenDigest::of("hook_vigia");
+    let (hook, state) = (digest.id(), reported_state());
+    let reported = Reported { hook, state: serde_json::from_value(state.clone()).expect("it is a state") };
+    let read = |service, keys: Value| {
+        let mut operation = Operation::read(service, keys).expect("its keys").expect("an operation");
+        for (_, named) in operation.fields_mut().into_iter().filter_map(Field::into_name) {
+            *named = name(named.display()).into();
+        }
+        operation
+    };
+    let alert = read("publish", json!({"channel": "Plantão", "message": "Disco cheio", "bot": true}));
+    let extras = MessageExtras { report: Some(Box::new(reported)), ..MessageExtras::default() };
+    let history = json!({"channel": "Plantão", "message": "Melhorou", "reply_to": first + 2, "quiet": true});
+    let key = RestoreStep::Record {
+        operation: read(
+            "hook_key",
+            json!({"hook": hook, "target": first + 2, "channel": "Plantão", "state": state}),
+        ),
+        time: TIME,
+        clock: Lamport::new(5),
+        is_authenticated: true,
+        is_tracked: false,
+    };
+    let later =
+        json!({"channel": "Plantão", "message": "Troca de turno", "at": "2035-11-10T12:00:00.000000Z"});
+    let rule = json!({"day_of_month": 31, "time": "09:00", "time_zone": "America/Sao_Paulo"});
+    let writes = [
+        ("bia", read("channel", json!({"channel": "Plantão"})).into()),
+        ("bia", read("hook", json!({"channel": "Plantão", "name": "vigia", "digest": digest})).into()),
+        ("vigia", Payload::message(alert, extras)),
+        ("bia", read("schedule", later).into()),
+        ("bia", read("repeat", json!({"target": first + 3, "rule": rule})).into()),
+        ("vigia", read("publish", history).into()),
+        ("vigia", read("report", json!({"hook": hook, "state": state})).into()),
+        ("vigia", Payload::Restore(key)),
+        ("bia", read("hook_settings", json!({"id": hook, "notify": ["bia"], "expect_every": 300})).into()),
+        ("bia", operation("subscribe", "", "", "").into()),
+        ("bia", operation("test_push", "", "", "").into()),
+    ];
+    let numbered = writes.into_iter().zip(0..);
+    numbered
+        .map(|((author, payload), number)| {
+            (Some(name(author)), RequestId::Client(format!("incidente-{number}")), payload)
+        })
+        .collect()
 }
 
 /// Returns the writes by which the bot streams, and continues a text with a layout.
@@ -961,6 +1025,7 @@ pub fn write_requests(version: u32) -> Vec<WriteRequest> {
         }
         let clearing = operation("delete_creations", "Geral", "nina", "segredo");
         all.push((Some(name("bia")), RequestId::Client("delete_creations-6".to_owned()), clearing.into()));
+        all.extend(with_incident((system(version).len() + all.len() + 1) as Index));
     }
     last.reverse();
     let write_request = |((author, request_id, payload), number): ((Option<Name>, _, _), u8)| WriteRequest {

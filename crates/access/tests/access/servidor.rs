@@ -1,6 +1,6 @@
 //! Takes a request from its bytes to its answer as a servidor does, in a chat that can be copied for each case.
 
-use papo_access::{Checked, Moment, Received, Step};
+use papo_access::{Checked, Moment, PreliminaryWrite, Received, Step};
 use papo_chat::credentials;
 use papo_chat::query::{Asker, Plan, WithQueryRule};
 use papo_chat::replica::{Answer as Verdict, ClientRequest};
@@ -81,6 +81,11 @@ pub(crate) fn send(
                     let refusal = preliminary.refusal;
                     append(chat, request.preliminary_request(&chat.state, *preliminary, &id, salt))?;
                     refusal.map_or(Ok(()), Err)?;
+                    request.has_had_preliminary_write = true;
+                }
+                Step::Report(write) => {
+                    let preliminary = PreliminaryWrite::of_report(&chat.state, *write, &|_| false);
+                    append(chat, request.preliminary_request(&chat.state, preliminary, &id, salt))?;
                     request.has_had_preliminary_write = true;
                 }
                 step @ (Step::Order | Step::LookUp(_) | Step::FindImport(_)) => {

@@ -13,14 +13,14 @@ use serde::{Deserialize, Serialize};
 
 use crate::operation::ApplyContext;
 use crate::views::Change;
-use crate::{ChatState, DueTime, attention, timekeeping};
+use crate::{ChatState, DueTime, attention, schedule, timekeeping};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Reminder {
     pub(super) time: WallTime,
     /// The entry that has set that time.
     chosen_by: Index,
-    /// The entry by which it appeared, once it has.
+    /// The entry by which it last appeared, once it has.
     pub(super) appeared: Option<Index>,
     pub(super) is_unread: bool,
     /// Whether a restore has brought it after its time.
@@ -32,7 +32,7 @@ pub(super) struct Reminder {
 pub(super) struct Reminders {
     /// By user and message.
     all: BTreeMap<(Index, Index), Reminder>,
-    /// Those that have not appeared.
+    /// Those that have not appeared for their time.
     pending: BTreeSet<(WallTime, Index, Index)>,
 }
 
@@ -41,10 +41,23 @@ impl Reminders {
         self.all.get(&(user, message))
     }
 
-    pub(super) fn remove(&mut self, user: Index, message: Index) {
+    fn remove(&mut self, user: Index, message: Index) {
         if let Some(reminder) = self.all.remove(&(user, message)) {
             self.pending.remove(&(reminder.time, user, message));
         }
+    }
+
+    /// The time of a reminder that has appeared for it.
+    pub(super) fn passed_time(&self, user: Index, message: Index) -> Option<WallTime> {
+        let time = self.get(user, message)?.time;
+        (!self.pending.contains(&(time, user, message))).then_some(time)
+    }
+
+    /// Lets a repeating reminder wait again. It stays in `activity` meanwhile.
+    pub(super) fn reschedule(&mut self, user: Index, message: Index, time: WallTime, entry: Index) {
+        let Some(reminder) = self.all.get_mut(&(user, message)) else { return };
+        *reminder = Reminder { time, chosen_by: entry, is_overdue: false, ..*reminder };
+        self.pending.insert((time, user, message));
     }
 
     /// Marks the user's reminder of one message as read, or all their reminders.
@@ -52,6 +65,11 @@ impl Reminders {
         let range = (user, message.unwrap_or(0))..=(user, message.unwrap_or(Index::MAX));
         self.all.range_mut(range).for_each(|(_, reminder)| reminder.is_unread = false);
     }
+}
+
+pub(super) fn remove_reminder(chat: &mut ChatState, user: Index, message: Index) {
+    chat.attention.reminders.remove(user, message);
+    schedule::end_repetition(chat, (user, message));
 }
 
 /// Replaces the author's reminder of a saved message.
@@ -67,15 +85,15 @@ pub(super) fn set_reminder(
     if reminders.get(user, message).map(|reminder| reminder.time) == time {
         return;
     }
+    let Some(time) = time else { return remove_reminder(chat, user, message) };
     reminders.remove(user, message);
-    if let Some(time) = time {
-        let is_overdue = context.is_restored && time <= now;
-        reminders.all.insert(
-            (user, message),
-            Reminder { time, chosen_by: context.index, appeared: None, is_unread: false, is_overdue },
-        );
-        reminders.pending.insert((time, user, message));
-    }
+    let is_overdue = context.is_restored && time <= now;
+    reminders.all.insert(
+        (user, message),
+        Reminder { time, chosen_by: context.index, appeared: None, is_unread: false, is_overdue },
+    );
+    reminders.pending.insert((time, user, message));
+    chat.schedule.repetitions.resume((user, message));
 }
 
 /// The writes by which the due reminders appear, each with its author. The coordinator submits them.
@@ -104,12 +122,14 @@ pub fn due_reminders(chat: &ChatState, now: impl Into<DueTime>) -> impl Iterator
 pub(super) fn remind(chat: &mut ChatState, context: ApplyContext, message: Index) -> Result<(), Refusal> {
     let now = if context.is_imported { context.time } else { timekeeping::wall_time(chat) };
     let (user, Reminders { all, pending, .. }) = (context.author, &mut chat.attention.reminders);
-    let is_due = |reminder: &&mut Reminder| reminder.appeared.is_none() && reminder.time <= now;
+    let is_due =
+        |reminder: &&mut Reminder| reminder.time <= now && pending.contains(&(reminder.time, user, message));
     let Some(reminder) = all.get_mut(&(user, message)).filter(is_due) else {
         return if context.is_restored { Ok(()) } else { Err(Refusal::NoSuchMessage) };
     };
     pending.remove(&(reminder.time, user, message));
     (reminder.appeared, reminder.is_unread) = (Some(context.index), true);
+    chat.schedule.repetitions.finish((user, message), reminder.time);
     chat.note(Change::Saved { user });
     Ok(())
 }

@@ -6,7 +6,7 @@ use papo_protocol::log::Index;
 use papo_protocol::{ConversationId, Refusal};
 
 use crate::operation::ApplyContext;
-use crate::{ChatState, channels};
+use crate::{ChatState, attention, channels};
 
 const MAX_SAVED: usize = 1000;
 
@@ -38,7 +38,7 @@ pub(super) fn save(
 }
 
 pub(super) fn unsave(chat: &mut ChatState, user: Index, message: Index) {
-    chat.attention.reminders.remove(user, message);
+    attention::remove_reminder(chat, user, message);
     if let Some(own) = chat.preferences.personal.get_mut(&user) {
         own.saved.remove(&message);
     }

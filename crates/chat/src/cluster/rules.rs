@@ -106,5 +106,7 @@ rules! {
         has_supplements,
         /// The audit trail has `change_address` also for an address that an administrator sets.
         audits_all_addresses,
+        /// Pushes go on without content after a session of single sign-on has expired.
+        pushes_after_sign_on,
     }
 }

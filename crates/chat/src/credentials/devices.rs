@@ -92,6 +92,14 @@ pub(super) fn note_device(chat: &mut ChatState, session: &SessionClaims, label: 
     devices.note(session.id, Device::new(label, now, session.listed_until(now)));
 }
 
+/// Keeps the row of a session for as long as it gets pushes, so that its owner can still end those.
+pub(super) fn keep_device_until(chat: &mut ChatState, user: Index, session: u64, until: WallTime) {
+    let devices = chat.accounts.devices_mut(user);
+    if let Some(device) = devices.and_then(|devices| devices.by_session.get_mut(&session)) {
+        device.kept_until = device.kept_until.max(until);
+    }
+}
+
 /// Notes that an earlier release, or the original of a restored chat, may have given out or renewed sessions until now.
 pub(crate) fn expect_unknown_sessions(chat: &mut ChatState) {
     let until = timekeeping::latest_time(chat).plus(SESSION_LIFETIME).plus(RENEWAL_MARGIN);

@@ -1,7 +1,8 @@
 //! The browsers that get Web Push.
 //!
-//! A subscription belongs to a session, and is erased when that is ended. It holds the key that the browser expects pushes to be
-//! signed with. So it still works after a restore, which gives the chat a new key.
+//! A subscription belongs to a session, and is erased when that is ended. If that is a session of single sign-on, the subscription
+//! outlasts its expiry, and then only asks to sign in. It holds the key that the browser expects pushes to be signed with. So it still
+//! works after a restore, which gives the chat a new key.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,6 +23,8 @@ pub(crate) struct StoredSubscription {
     pub(crate) session_id: u64,
     pub(super) since: WallTime,
     pub(super) until: WallTime,
+    /// When its session expires.
+    pub(super) reads_until: WallTime,
     /// The endpoint, `p256dh`, `auth`, the language, the page and the signing key.
     pub(super) texts: [ErasableText; 6],
 }
@@ -64,8 +67,9 @@ impl Credentials {
             let stored = &self.subscriptions.by_id[&id];
             let [endpoint, p256dh, auth, language, page, key] =
                 stored.texts.each_ref().map(|it| it.text.to_string());
-            let (signing_key, until) = (unhex(&key)?.try_into().ok()?, stored.until);
-            Some(Subscription { id, endpoint, p256dh, auth, language, page, signing_key, until })
+            let signing_key = unhex(&key)?.try_into().ok()?;
+            let StoredSubscription { until, reads_until, .. } = *stored;
+            Some(Subscription { id, endpoint, p256dh, auth, language, page, signing_key, until, reads_until })
         })
     }
 

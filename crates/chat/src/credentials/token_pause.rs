@@ -11,7 +11,7 @@ use crate::operation::ApplyContext;
 use crate::programs::tokens::Token;
 use crate::{ChatState, timekeeping};
 
-/// How long a sign-on keeps tokens working.
+/// How long a sign-on keeps tokens working, and pushes without content coming.
 const PERIOD: Duration = Duration::from_hours(30 * 24);
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -31,6 +31,11 @@ pub(crate) fn note_sign_on(chat: &mut ChatState, context: ApplyContext, user: In
     let last = chat.credentials.sign_on_times.last.entry(user).or_insert(time);
     // A backup may bring an older one, while the chat's own corrects what a wrong clock has dated in the future.
     *last = if context.is_restored { time.max(*last) } else { time };
+}
+
+/// Until when the person's last sign-on counts as a sign that the provider still has them.
+pub(super) fn end_of_sign_on(chat: &ChatState, user: Index) -> Option<WallTime> {
+    chat.credentials.sign_on_times.last.get(&user).map(|last| last.plus(PERIOD))
 }
 
 /// Whether the token waits for its person's next single sign-on.

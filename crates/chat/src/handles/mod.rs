@@ -63,6 +63,14 @@ fn may_use_handle(chat: &ChatState, user: Index, channel: Index) -> bool {
     !chat.channels.is_guest(user) || chat.channels.is_member(user, channel)
 }
 
+/// The name under which a person or a handle is mentioned today, if there still is one. A renamed handle has another id.
+pub(crate) fn present_id(chat: &ChatState, id: Index) -> Option<Index> {
+    match chat.handles.channel_of_former_handle(id) {
+        Some(channel) => chat.handles.handle_of(channel),
+        None => (chat.accounts.is_handle(id) || chat.accounts.user_names().is_listed(id)).then_some(id),
+    }
+}
+
 /// The handles that the user may mention, each with its channel.
 pub(crate) fn usable_handles(chat: &ChatState, user: Index) -> impl Iterator<Item = (Index, Index)> {
     let all = chat.handles.channels.iter().map(|(handle, channel)| (*handle, *channel));

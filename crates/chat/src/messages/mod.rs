@@ -110,6 +110,7 @@ impl Messages {
 fn remove_extras(chat: &mut ChatState, message: Index) {
     remove_controls(chat, message);
     chat.messages.parts.remove(message);
+    chat.programs.hooks.end_key_of(message);
     chat.end_text(message);
 }
 

@@ -25,6 +25,9 @@ pub trait Rule: OperationHandler {
     /// Copies fields from the state in which its request arrives.
     fn use_state(&mut self, _chat: &ChatState) {}
 
+    /// The same for fields that depend on its authenticated author.
+    fn use_author(&mut self, _chat: &ChatState, _author: Index) {}
+
     /// The entry that [`authorize`](Rule::authorize) gets: the target, or a later one that holds a part of it.
     fn entry_to_authorize(&self, _chat: &ChatState) -> Option<Index> {
         self.target_entry()

@@ -3,19 +3,23 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use papo_protocol::clock::WallTime;
-use papo_protocol::log::Index;
-use papo_protocol::{ConversationId, NotifyLevel};
+use papo_protocol::log::{Index, NameRef};
+use papo_protocol::{ConversationId, NotifyLevel, Refusal};
 use serde::{Deserialize, Serialize};
 
 use super::Preferences;
-use crate::ChatState;
+use crate::operation::ApplyContext;
 use crate::views::Change;
+use crate::{ChatState, channels};
 
 /// The choices of one user.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct NotifyPreferences {
     pub(super) levels: BTreeMap<ConversationId, NotifyLevel>,
     pub(super) paused_until: Option<WallTime>,
+    /// The conversations that neither a pause nor working hours silence.
+    pub(super) any_hour: BTreeSet<ConversationId>,
+    pub(super) forbids_notify_anyway: bool,
 }
 
 /// The level that the user has chosen for a conversation, or else its default.
@@ -39,6 +43,34 @@ impl Preferences {
     /// Whether the user has paused all notifications.
     pub fn is_paused(&self, user: Index, now: WallTime) -> bool {
         self.notifications.get(&user).is_some_and(|chosen| chosen.paused_until > Some(now))
+    }
+
+    pub(crate) fn rings_at_any_hour(&self, user: Index, conversation: ConversationId) -> bool {
+        self.notifications.get(&user).is_some_and(|chosen| chosen.any_hour.contains(&conversation))
+    }
+
+    pub(crate) fn forbids_notify_anyway(&self, user: Index) -> bool {
+        self.notifications.get(&user).is_some_and(|chosen| chosen.forbids_notify_anyway)
+    }
+
+    /// When a conversation notifies the user again, while a pause or their working hours silence it.
+    pub(crate) fn silenced_until(
+        &self,
+        user: Index,
+        conversation: ConversationId,
+        now: WallTime,
+    ) -> Option<WallTime> {
+        if self.rings_at_any_hour(user, conversation) {
+            return None;
+        }
+        let pause =
+            self.notifications.get(&user).and_then(|chosen| chosen.paused_until).filter(|until| *until > now);
+        // Only reminders call in a user's own notes, and the user has chosen their time.
+        if conversation == ConversationId::User(user) || pause == Some(WallTime::NEVER) {
+            return pause;
+        }
+        let (is_off, next_shift) = self.off_hours(user, pause.unwrap_or(now));
+        next_shift.filter(|_| is_off).or(pause)
     }
 }
 
@@ -81,6 +113,28 @@ fn is_watcher(chat: &ChatState, user: Index, channel: Index) -> bool {
     chat.channels.is_member(user, channel)
         && !chat.channels.is_group(channel)
         && notify_level(chat, user, ConversationId::Channel(channel)) == NotifyLevel::All
+}
+
+/// The conversation for which the author of an entry chooses something.
+pub(super) fn require_own_conversation(
+    chat: &ChatState,
+    context: ApplyContext,
+    channel: Option<&NameRef>,
+    with: Option<&NameRef>,
+) -> Result<ConversationId, Refusal> {
+    match (channel, with) {
+        (Some(channel), _) => {
+            channels::require_participant(chat, context, channel).map(ConversationId::Channel)
+        }
+        (None, Some(with)) => {
+            chat.accounts.user_names().require(with, Refusal::NoSuchUser)?;
+            if !context.is_restored && !chat.channels.may_look_back(context.author, with.id(context.index)) {
+                return Err(Refusal::NoSuchUser);
+            }
+            Ok(ConversationId::User(with.id(context.index)))
+        }
+        (None, None) => Err(Refusal::NoSuchChannel),
+    }
 }
 
 /// Whether it is a conversation of two people, or a group.

@@ -1,8 +1,9 @@
 //! How programs get in: bots, hooks and tokens.
 //!
-//! **Keeps** the tokens. A bot itself is an account.
+//! **Keeps** the tokens, and the settings and keys of hooks. A bot itself is an account.
 
 mod bots;
+pub(super) mod hooks;
 pub(super) mod operations;
 pub(super) mod reads;
 pub(super) mod tokens;
@@ -12,18 +13,21 @@ use std::collections::BTreeSet;
 use papo_protocol::log::Index;
 use serde::{Deserialize, Serialize};
 
+use self::hooks::Hooks;
 use self::tokens::{Purpose, Token, Tokens};
 use crate::ChatState;
 use crate::ending::{EndedSessions, Ending};
 use crate::erasable_text::Texts;
 
 pub(crate) use self::bots::*;
+pub use self::hooks::MAX_HOOK_KEYS;
 pub use self::tokens::*;
 
 /// The state of this subject.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Programs {
     pub(crate) tokens: Tokens,
+    pub(crate) hooks: Hooks,
 }
 
 impl Programs {

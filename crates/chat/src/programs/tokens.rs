@@ -191,6 +191,7 @@ pub(super) fn revoke_tokens(chat: &mut ChatState, ids: BTreeSet<u64>) {
                 // It has no label, but its maker gets the room back with this.
                 chat.erasures.push(ErasableData::Text(token.entry));
                 chat.channels.remove_hook(channel, token.user, id);
+                chat.programs.hooks.remove(id);
                 programs::free_name_of_hooks(chat, token.user);
             }
         }

@@ -1,12 +1,13 @@
 //! Messages that are to be sent later.
 //!
 //! The entry of a `schedule` belongs to no conversation, so only its author can read it. At its time, the coordinator sends an
-//! ordinary message in the author's name, and that erases the waiting copy.
+//! ordinary message in the author's name, and that erases the waiting copy unless it repeats.
 //!
-//! **Keeps** when and where each one is to be sent, or why it was not. Its text stays in the log.
+//! **Keeps** when and where each one is to be sent, or why it was not, and when messages and reminders repeat. Texts stay in the log.
 
 pub(super) mod operations;
 pub(super) mod reads;
+mod repetitions;
 pub(super) mod sending;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -21,6 +22,7 @@ use crate::ending::{EndedSessions, Ending};
 use crate::views::Change;
 use crate::{ChatState, files, timekeeping};
 
+pub use self::repetitions::*;
 pub use self::sending::*;
 
 /// The most scheduled messages of one account.
@@ -35,6 +37,7 @@ pub struct Schedule {
     queue: BTreeSet<(WallTime, Index, Index)>,
     /// By conversation, author and entry.
     by_conversation: BTreeSet<(ConversationId, Index, Index)>,
+    pub(crate) repetitions: Repetitions,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -49,6 +52,11 @@ struct Scheduled {
 }
 
 impl Scheduled {
+    /// A file belongs to one message, and a part to one text.
+    const fn can_repeat(&self) -> bool {
+        self.files.is_empty() && self.continues.is_none()
+    }
+
     /// Corrects the fields of its entry, if its channel has been deleted since.
     fn readdress(&self, logged: &mut ScheduleFields) {
         if let ConversationId::User(author) = self.conversation
@@ -65,6 +73,15 @@ impl Scheduled {
 }
 
 impl Schedule {
+    /// The conversation of a message that waits, or was returned.
+    pub(crate) fn conversation_of(&self, author: Index, entry: Index) -> Option<ConversationId> {
+        self.all.get(&(author, entry)).map(|scheduled| scheduled.conversation)
+    }
+
+    pub(crate) fn can_repeat(&self, author: Index, entry: Index) -> bool {
+        self.of(author).all(|(index, it)| it.continues != Some(entry) && (index != entry || it.can_repeat()))
+    }
+
     fn of(&self, author: Index) -> impl Iterator<Item = (Index, &Scheduled)> {
         self.all.range((author, 0)..=(author, Index::MAX)).map(|((_, entry), it)| (*entry, it))
     }
@@ -75,8 +92,20 @@ impl Schedule {
     }
 }
 
+/// Lets a repeating message wait again.
+pub(crate) fn reschedule(chat: &mut ChatState, author: Index, entry: Index, at: WallTime) {
+    let Some(scheduled) = chat.schedule.all.get_mut(&(author, entry)).filter(|it| it.at < at) else { return };
+    chat.schedule.queue.remove(&(scheduled.at, entry, author));
+    scheduled.at = at;
+    if scheduled.refusal.is_none() {
+        chat.schedule.queue.insert((at, entry, author));
+    }
+    chat.note(Change::Scheduled { user: author });
+}
+
 /// Erases a scheduled message, and those of its files that are neither sent nor `kept`.
-fn end_scheduled(chat: &mut ChatState, author: Index, entry: Index, kept: &[FileId]) {
+pub(crate) fn end_scheduled(chat: &mut ChatState, author: Index, entry: Index, kept: &[FileId]) {
+    end_repetition(chat, (author, entry));
     let Some(ended) = chat.schedule.all.remove(&(author, entry)) else { return };
     chat.schedule.queue.remove(&(ended.at, entry, author));
     chat.schedule.by_conversation.remove(&(ended.conversation, author, entry));
@@ -132,6 +161,7 @@ pub(crate) fn forget_user_in_schedule(chat: &mut ChatState, user: Index) {
     for entry in entries {
         end_scheduled(chat, user, entry, &[]);
     }
+    end_repetitions_of(chat, user);
 }
 
 fn forget_channel_in_schedule(chat: &mut ChatState, channel: Index) {
@@ -148,6 +178,7 @@ fn forget_channel_in_schedule(chat: &mut ChatState, channel: Index) {
 
 /// Returns a message whose channel is deleted. As a note to its author, it needs no channel to be shown, changed or backed up.
 fn address_to_author(chat: &mut ChatState, author: Index, entry: Index) {
+    end_repetition(chat, (author, entry));
     if let Some(scheduled) = chat.schedule.all.get_mut(&(author, entry)) {
         chat.schedule.by_conversation.remove(&(scheduled.conversation, author, entry));
         scheduled.conversation = ConversationId::User(author);

@@ -1,11 +1,13 @@
 //! How a scheduled message becomes a message, once.
 //!
-//! The extras of the message name its `schedule`, and only the first such entry finds that still waiting.
+//! The extras of the message name its `schedule`, and only the first such entry finds that still waiting for its time.
 
 use papo_protocol::log::{Index, MessageExtras, Payload, RequestId, Salt};
 use papo_protocol::operation::{Extensions, ReturnScheduled, ScheduleMessage, SendMessage, SendToChannel};
 use papo_protocol::{ConversationId, Operation, Refusal};
 
+use super::Scheduled;
+use super::operations::schedule::TOLERANCE;
 use crate::operation::{ApplyContext, WithRule};
 use crate::views::{Tables, was_accepted};
 use crate::{ChatState, DueTime, preferences, schedule, timekeeping};
@@ -139,6 +141,14 @@ fn mention_author_of_note(chat: &ChatState, author: Index, message: &mut Operati
     }
 }
 
+/// Whether a repeating message is not due. An attempt that comes then is a second one for its last time.
+pub(super) fn is_between_times(chat: &ChatState, author: Index, entry: Index) -> bool {
+    let (target, repetitions) = ((author, entry), &chat.schedule.repetitions);
+    let is_early = |waiting: &Scheduled| waiting.at > timekeeping::wall_time(chat).plus(TOLERANCE);
+    repetitions.lacks_time(target)
+        || repetitions.repeats(target) && chat.schedule.all.get(&target).is_some_and(is_early)
+}
+
 /// Applies the message that sends a scheduled one.
 pub(crate) fn send_scheduled(
     chat: &mut ChatState,
@@ -148,7 +158,7 @@ pub(crate) fn send_scheduled(
 ) -> Result<(), Refusal> {
     let author = context.author;
     let waiting = chat.schedule.all.get(&(author, scheduled));
-    if waiting.is_none_or(|waiting| waiting.refusal.is_some()) {
+    if waiting.is_none_or(|waiting| waiting.refusal.is_some()) || is_between_times(chat, author, scheduled) {
         return Err(Refusal::NotScheduled);
     }
     if let Some(ConversationId::Channel(channel)) = waiting.map(|waiting| waiting.conversation)
@@ -163,8 +173,12 @@ pub(crate) fn send_scheduled(
     {
         return Err(Refusal::AccountDeactivated);
     }
-    let first = waiting.and_then(|waiting| waiting.continues);
+    let (first, at) = waiting.map_or((None, context.time), |waiting| (waiting.continues, waiting.at));
     message.rule().apply(chat, context)?;
+    if chat.schedule.repetitions.finish((author, scheduled), at) {
+        chat.schedule.queue.remove(&(at, scheduled, author));
+        return Ok(());
+    }
     if let Some(first) = first {
         chat.messages.add_part(author, first, context.index);
     }

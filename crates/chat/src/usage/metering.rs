@@ -64,7 +64,7 @@ pub(super) fn long_text_bytes(operation: &Operation) -> u64 {
 
 /// The memory that single messages take. [`note_in_usage`] needs its value from before the entry.
 pub(crate) fn memory_of_messages(chat: &ChatState) -> u64 {
-    chat.messages.memory() + chat.previews.memory()
+    chat.messages.memory() + chat.previews.memory() + chat.programs.hooks.memory()
 }
 
 /// Counts an entry that was just applied. `update` is `None` if it has changed nothing.
@@ -141,7 +141,9 @@ fn residue_of(operation: &Operation) -> u64 {
         | Operation::Heard(_)
         | Operation::Acknowledge(_)
         | Operation::AnswerInteraction(_)
-        | Operation::ShowView(_) => 0,
+        | Operation::ShowView(_)
+        | Operation::Report(_)
+        | Operation::TestPush(_) => 0,
         _ if operation.text().is_some() || operation.handler().target_entry().is_some() => 0,
         Operation::SetAnnouncements(posters) => RESIDUE_BYTES * (1 + posters.users.len() as u64),
         _ => RESIDUE_BYTES,

@@ -56,10 +56,13 @@ fn pays_for_programs(chat: &ChatState, maker: Index) -> bool {
 /// The member who has made the newest hook of that name in the channel. Entries do not say which hook has posted, and a member who copies
 /// the name of somebody else's hook must not use up that one's quotas.
 fn payer_for_hook(chat: &ChatState, account: Index, operation: &Operation) -> Option<Index> {
-    let ConversationRef::Channel(channel) = operation.handler().conversation()? else { return None };
-    let channel = match channel.name() {
-        Some(name) => channels::id_of(chat, NameKind::Channel, name)?,
-        None => channel.id(0),
+    let channel = match (operation, operation.handler().conversation()) {
+        (Operation::Report(report), _) => chat.programs.token(report.0.hook)?.channel()?,
+        (_, Some(ConversationRef::Channel(channel))) => match channel.name() {
+            Some(name) => channels::id_of(chat, NameKind::Channel, name)?,
+            None => channel.id(0),
+        },
+        _ => return None,
     };
     let hooks = chat.channels.hooks_in(channel, account).filter_map(|id| chat.programs.token(id));
     let of_members = hooks.filter(|hook| pays_for_programs(chat, hook.author()));

@@ -96,6 +96,8 @@ pub enum Change {
     CallSummary { message: Index },
     /// A user's scheduled messages have changed. No list has them.
     Scheduled { user: Index },
+    /// An author notifies a user of a message, whatever the hour is. No list has it.
+    NotifiedAnyway { user: Index, author: Index, message: Index, conversation: ConversationId },
     /// The command or the press in this entry has begun to wait, or has ceased to. No list has it.
     Interaction { entry: Index },
     /// A modal or a Home tab was shown, changed or closed, or could not be shown.

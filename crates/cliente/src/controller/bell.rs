@@ -52,8 +52,14 @@ impl Bell {
         rings
     }
 
-    fn is_silent(&self) -> bool {
-        self.preferences.as_ref().is_some_and(|preferences| {
+    fn is_silent(&self, of: &ConversationName) -> bool {
+        let rings_at_any_hour = |preferences: &ChosenPreferences| {
+            preferences
+                .any_hour
+                .iter()
+                .any(|it| conversation(it.channel.as_ref(), it.with.as_ref()).as_ref() == Some(of))
+        };
+        self.preferences.as_ref().filter(|it| !rings_at_any_hour(it)).is_some_and(|preferences| {
             let until = preferences.paused_until.as_deref().and_then(timestamp::parse);
             preferences.off_hours
                 || preferences.paused && until.is_none_or(|until| papo_service::wall_time() < until)
@@ -85,7 +91,7 @@ impl<C: Chat> Controller<C> {
 
     /// Returns whether a message that has just arrived rings.
     pub(super) fn ring(&mut self, Shown { record, to, missed, .. }: &Shown) -> bool {
-        let Some(extensions) = record.operation.extensions() else { return false };
+        let Some(extensions) = record.operation.extensions().filter(|it| !it.quiet) else { return false };
         let is_own = self.user() == Some(&record.from);
         let mut mentioned = extensions.mentions.0.iter().map(|user| Some(user.display()));
         let is_mentioned = extensions.mentions_all.0 || mentioned.any(|user| user == self.user());
@@ -99,7 +105,7 @@ impl<C: Chat> Controller<C> {
         else {
             return false;
         };
-        if bell.is_silent() || bell.preferences.is_none() {
+        if bell.is_silent(&of) || bell.preferences.is_none() {
             return false;
         }
         let wants_all = match bell.chosen(&of).or(bell.default_level.filter(|_| !is_private)) {

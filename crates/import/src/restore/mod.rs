@@ -350,13 +350,13 @@ impl<'a> Restore<'a> {
 
     /// Replaces the backup's ids of mentioned handles, and drops those that the chat lacks.
     fn name_handles(&mut self, chat: &mut dyn Chat, operation: &mut Operation) -> Result<(), Failure> {
-        let Some((_, mentions, _)) = operation.handler_mut().mentions_mut() else { return Ok(()) };
-        for name in std::mem::take(&mut mentions.0) {
+        let Some(mentions) = operation.handler_mut().mentioned_mut() else { return Ok(()) };
+        for name in std::mem::take(mentions) {
             match name {
                 NameRef::ById(id) if self.survey.parties[&(NameKind::User, id)].is_handle => {
-                    mentions.0.extend(self.survey.handles.mention(chat, id)?);
+                    mentions.extend(self.survey.handles.mention(chat, id)?);
                 }
-                name => mentions.0.push(name),
+                name => mentions.push(name),
             }
         }
         Ok(())

@@ -249,7 +249,7 @@ impl Survey {
 
     fn note_participants(&mut self, operation: &mut Operation, meaning: &Meaning) {
         // The mentions are the last names of an operation.
-        let mentioned = operation.handler_mut().mentions_mut().map_or(0, |(_, mentions, _)| mentions.0.len());
+        let mentioned = operation.handler_mut().mentioned_mut().map_or(0, |names| names.len());
         for named in &meaning.named[..meaning.named.len() - mentioned] {
             self.parties.entry((named.kind, named.id)).and_modify(|party| party.takes_part = true);
         }

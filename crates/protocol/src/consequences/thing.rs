@@ -222,6 +222,18 @@ pub enum ConflictKey {
     /// The channel that such a chat is about.
     #[strum(to_string = "context of the thread")]
     ThreadContext,
+    /// Whom a hook notifies and which calls it expects, by its id.
+    #[strum(to_string = "settings of the hook")]
+    HookSettings,
+    /// Whether a conversation notifies somebody at any hour.
+    #[strum(to_string = "notifications at any hour")]
+    AnyHour,
+    /// Whether others may notify somebody who is silenced.
+    #[strum(to_string = "permission to notify anyway")]
+    NotifyAnyway,
+    /// When a scheduled message or a reminder repeats.
+    #[strum(to_string = "repetition")]
+    Recurrence,
 }
 
 impl ConflictKey {
@@ -299,6 +311,10 @@ impl ConflictKey {
             | Self::Handle
             | Self::Preview
             | Self::MailChoice
+            | Self::HookSettings
+            | Self::AnyHour
+            | Self::NotifyAnyway
+            | Self::Recurrence
             | Self::Subscription => false,
         }
     }

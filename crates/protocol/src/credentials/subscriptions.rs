@@ -21,6 +21,8 @@ pub struct Subscription {
     pub signing_key: [u8; 32],
     /// When it ends, unless it is renewed.
     pub until: WallTime,
+    /// When its session expires. Later pushes have no content.
+    pub reads_until: WallTime,
 }
 
 impl Subscription {

@@ -2,7 +2,7 @@ use papo_replica::log::Index;
 use serde::ser::SerializeStruct;
 use serde::{Deserialize, Serialize, Serializer};
 
-use crate::{ChatStart, KeywordMatches, Operation, Writing};
+use crate::{ChatStart, KeywordMatches, Operation, Reported, Writing};
 
 /// What the log knows of a message or an edit besides its released keys. Clients get the record without it.
 ///
@@ -26,12 +26,15 @@ pub struct MessageExtras {
     pub call: bool,
     /// Whether the author's tokens go on, although the operation [would end them](Operation::ends_tokens).
     pub keeps_tokens: bool,
+    /// The report of a hook that the message or the edit shows.
+    pub report: Option<Box<Reported>>,
 }
 
 /// Leaves out the last fields while they have their defaults.
 impl Serialize for MessageExtras {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let optional = if self.keeps_tokens { 2 } else { usize::from(self.call) };
+        let are_set = [self.call, self.keeps_tokens, self.report.is_some()];
+        let optional = are_set.iter().rposition(|is_set| *is_set).map_or(0, |last| last + 1);
         let mut fields = serializer.serialize_struct("MessageExtras", 6 + optional)?;
         fields.serialize_field("scheduled", &self.scheduled)?;
         fields.serialize_field("no_preview", &self.no_preview)?;
@@ -42,8 +45,11 @@ impl Serialize for MessageExtras {
         if optional > 0 {
             fields.serialize_field("call", &self.call)?;
         }
-        if self.keeps_tokens {
+        if optional > 1 {
             fields.serialize_field("keeps_tokens", &self.keeps_tokens)?;
+        }
+        if optional > 2 {
+            fields.serialize_field("report", &self.report)?;
         }
         fields.end()
     }

@@ -187,7 +187,11 @@ impl Payload {
     /// version, because an older build could not even read it.
     pub fn required_version(&self) -> u32 {
         match self {
-            Self::Message { extras, .. } | Self::Checked { extras, .. } if extras.keeps_tokens => 6,
+            Self::Message { extras, .. } | Self::Checked { extras, .. }
+                if extras.keeps_tokens || extras.report.is_some() =>
+            {
+                6
+            }
             _ => self.operation().map_or(0, Operation::since_version),
         }
     }
@@ -208,7 +212,9 @@ impl Payload {
         }
         let called = match self {
             Self::Message { extras, .. } | Self::Checked { extras, .. } => {
-                extras.keywords.now.len() + extras.keywords.before.len()
+                let sampled =
+                    extras.report.as_ref().map_or(0, |it| it.state.firing.len() + it.state.over.len());
+                extras.keywords.now.len() + extras.keywords.before.len() + sampled
             }
             _ => 0,
         };

@@ -67,6 +67,7 @@ impl Operation {
             Self::SetHandle(it) => unless(it.remove, Holds(Holding::Handle)),
             Self::SetCommand(it) => unless(it.remove, Holds(Holding::Command)),
             Self::SetSubject(it) => unless(it.subject.is_none(), Holds(Holding::Text)),
+            Self::Repeat(it) => unless(it.rule.is_none(), Holds(Holding::Text)),
 
             Self::React(it) => unless(it.remove, Entry),
             Self::Pin(it) => unless(it.remove, Entry),
@@ -206,7 +207,15 @@ impl Operation {
             | Self::NoteCallAnswer(_)
             | Self::NoteDeviceUse(_)
             | Self::PastAct(_)
-            | Self::PastCalls(_) => Entry,
+            | Self::PastCalls(_)
+            | Self::Report(_)
+            | Self::SetHookSettings(_)
+            | Self::HookKey(_)
+            | Self::TestPush(_)
+            | Self::SetAnyHour(_)
+            | Self::AllowNotifyAnyway(_)
+            | Self::NotifyAnyway(_)
+            | Self::SetNextTime(_) => Entry,
         }
     }
 }

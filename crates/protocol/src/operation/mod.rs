@@ -24,7 +24,7 @@ use crate::log::{Index, NameKind, NameRef, Salt, Text};
 pub use self::facts::{OperationFacts, Requester};
 pub use self::footprint::{Footprint, Holding};
 pub use self::invalid::InvalidKey;
-pub use self::reply::{OperationReply, Uncalled};
+pub use self::reply::{OperationReply, Silenced, Uncalled};
 pub use super::accounts::listings::DirectoryStatus;
 pub use super::administration::operations::past_act::{PastActFields, PastExport};
 pub use super::apps::operations::bot_settings::{BotSettingsFields, Shortcut, ShortcutKind};
@@ -32,6 +32,7 @@ pub use super::apps::operations::interact::{BotTab, InteractFields};
 pub use super::apps::operations::press::PressFields;
 pub use super::apps::operations::show_view::{ShowViewFields, ViewAction};
 pub use super::attention::operations::markers::Marker;
+pub use super::attention::operations::repeat::Recurrence;
 pub use super::logins::operations::login_refused::RefuseLoginFields;
 pub use super::logins::operations::sso_claims::SsoClaimsFields;
 pub use super::mail::MailLanguage;
@@ -39,6 +40,7 @@ pub use super::messages::operations::color::{Color, ColorChange};
 pub use super::messages::operations::controls::SetControlsFields;
 pub use super::messages::operations::extensions::{EVERYBODY, Extensions, Mentions, MentionsAll};
 pub use super::previews::operations::add_preview::AddPreviewFields;
+pub use super::reports::operations::report::{ReportFields, Wording};
 pub use super::schedule::operations::schedule::{ScheduleFields, ScheduledAdditions};
 pub use crate::credentials::operations::subscribe::SubscribeFields;
 pub use crate::preferences::operations::notify::LevelChoice;
@@ -193,6 +195,15 @@ operations! {
     "past_act" 6 administration::past_act::PastAct,
     "past_calls" 6 attention::past_calls::PastCalls,
     "delete_creations" 6 administration::delete_creations::DeleteCreations,
+    "report" 6 reports::report::Report,
+    "hook_settings" 6 reports::hook_settings::SetHookSettings,
+    "hook_key" 6 reports::hook_key::HookKey,
+    "test_push" 6 credentials::test_push::TestPush,
+    "any_hour" 6 preferences::any_hour::SetAnyHour,
+    "allow_notify_anyway" 6 preferences::allow_notify_anyway::AllowNotifyAnyway,
+    "notify_anyway" 6 attention::notify_anyway::NotifyAnyway,
+    "repeat" 6 attention::repeat::Repeat,
+    "next_time" 6 attention::next_time::SetNextTime,
 }
 
 /// What is known of one kind of operation without the state of the chat.
@@ -238,6 +249,11 @@ pub trait OperationHandler {
     /// Its text, the users whom that mentions, and whether it mentions all members; `None` if it cannot mention anybody.
     fn mentions_mut(&mut self) -> Option<(&Text, &mut Mentions, &mut MentionsAll)> {
         None
+    }
+
+    /// The people and handles that it mentions, or will have mentioned. They are the last names among its fields.
+    fn mentioned_mut(&mut self) -> Option<&mut Vec<NameRef>> {
+        self.mentions_mut().map(|(_, mentions, _)| &mut mentions.0)
     }
 
     /// The conversation that shows it. Operations without one appear in exports only.

@@ -84,6 +84,25 @@ pub struct OperationReply {
     /// Names a new message for ever. Its address is that of the web app, then `#/m/`, then this.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub link: Option<String>,
+    /// Up to ten people for whom a new message is meant, but who are not notified at this hour.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub silenced: Vec<Silenced>,
+    /// Whether the hook that has sent a report expects calls.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[schemars(skip)]
+    pub expects_calls: bool,
+}
+
+/// Somebody who has paused notifications, or is outside their working hours.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct Silenced {
+    /// Their name.
+    pub user: String,
+    /// When they are notified again, unless their pause has no end.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub until: Option<String>,
+    /// Whether the author may use `notify_anyway` for them now.
+    pub may_notify: bool,
 }
 
 /// A mention that reached nobody. For a handle, it may also have reached only some of those whom its author meant.
@@ -126,6 +145,8 @@ impl Default for OperationReply {
             second_factor_required: false,
             recovery_codes: Vec::new(),
             link: None,
+            silenced: Vec::new(),
+            expects_calls: false,
         }
     }
 }

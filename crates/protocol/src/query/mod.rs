@@ -60,7 +60,7 @@ pub use super::logins::reads::refused_logins::{RefusedLogin, RefusedLoginList};
 pub use super::mail::health::MailAttempt;
 pub use super::mail::reads::mail_status::MailStatus;
 pub use super::mail::reads::own_mail::OwnMail;
-pub use super::programs::reads::tokens::{TokenInfo, TokenList};
+pub use super::programs::reads::tokens::{HookInfo, TokenInfo, TokenList};
 pub use super::recovery::reads::review::{ReviewItem, ReviewPage};
 pub use super::recovery::reads::suspensions::{Suspension, SuspensionPage};
 pub use super::retention::reads::retention_policy::{ChannelAge, RetentionAges};
@@ -101,7 +101,7 @@ pub use crate::invitations::reads::setup_link::SetupLink;
 pub use crate::matching::identify::Doubt;
 pub use crate::preferences::personal::PersonStatus;
 pub use crate::preferences::reads::local_time::PersonZone;
-pub use crate::preferences::reads::preferences::{ChosenLevel, ChosenPreferences};
+pub use crate::preferences::reads::preferences::{ChosenConversation, ChosenLevel, ChosenPreferences};
 pub use crate::preferences::reads::sidebar::{ArrangedConversation, Section, SidebarLayout};
 
 // The name on the wire and its alias, the cluster version from which on every servidor offers it, the query, and its reply.

@@ -118,6 +118,7 @@ pub fn operation(operation: &mut Operation, origin: Origin) -> Result<(), BadPar
     }
     if let Some(extensions) = operation.extensions_mut().filter(|_| origin != Origin::Backup) {
         extensions.bot = false;
+        extensions.quiet = false;
     }
     operation.handler_mut().check(origin == Origin::Backup).map_err(BadPart::Invalid)?;
     let is_erased = operation.text().is_some_and(|text| text.as_str().is_none());

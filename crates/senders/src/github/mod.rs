@@ -5,13 +5,14 @@ mod push;
 mod release;
 mod workflow_run;
 
+use papo_protocol::Severity;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
 use crate::error::{self, FormatError};
 use crate::language::Language;
 use crate::markdown;
-use crate::notice::{Level, Notice, Part, Wording};
+use crate::notice::{Notice, Part, Wording};
 
 #[derive(Deserialize)]
 struct Envelope {
@@ -62,7 +63,7 @@ fn event_notice(
 ) -> Notice {
     Notice {
         key: format!("github:{key}"),
-        level: Level::Info,
+        severity: Severity::Info,
         time: Some(time),
         step: 0,
         parts: vec![Part { id: event_id, is_over: true }],

@@ -1,11 +1,12 @@
 //! Completed runs of GitHub Actions. A workflow that fails on a branch has one message, until it passes there.
 
+use papo_protocol::Severity;
 use serde::Deserialize;
 
 use super::{Repository, User, event_notice, login};
 use crate::language::Language;
 use crate::markdown::{self, TITLE_BYTES, headline, link_or_label, name, plain, row};
-use crate::notice::{Level, Notice, Wording};
+use crate::notice::{Notice, Wording, color_of};
 use crate::time::Time;
 
 /// The steps that are reserved for the attempts of one run.
@@ -41,15 +42,17 @@ struct Run {
 
 pub(super) fn notice(payload: &Payload) -> Option<Notice> {
     let run = &payload.workflow_run;
-    let (level, english, portuguese) = match run.conclusion.as_deref()? {
-        "success" => (Level::Resolved, "Passed", "Passou"),
-        "failure" => (Level::Critical, "Failed", "Falhou"),
-        "timed_out" => (Level::Critical, "Timed out", "Tempo esgotado"),
-        "startup_failure" => (Level::Critical, "Failed to start", "Falhou ao iniciar"),
+    let (severity, english, portuguese) = match run.conclusion.as_deref()? {
+        "success" => (Severity::Resolved, "Passed", "Passou"),
+        "failure" => (Severity::Critical, "Failed", "Falhou"),
+        "timed_out" => (Severity::Critical, "Timed out", "Tempo esgotado"),
+        "startup_failure" => (Severity::Critical, "Failed to start", "Falhou ao iniciar"),
         _ => return None,
     };
     // A run for the `main` of a fork must not resolve a failure on the repository's own `main`.
     let head = run.head_repository.as_ref().map_or(0, |repository| repository.id);
+    // Anybody can make a run fail in a fork, and must not wake anybody by that.
+    let severity = if head == payload.repository.id { severity } else { severity.min(Severity::Info) };
     let branch = run.head_branch.as_deref().unwrap_or_default();
     let key = format!("workflow:{}:{}:{head}:{branch}", payload.repository.id, run.workflow_id);
     let event_id = format!("{}:{}", run.id, run.attempt());
@@ -57,10 +60,10 @@ pub(super) fn notice(payload: &Payload) -> Option<Notice> {
     // Runs are ordered by their creation, so that a slow run of an old commit does not overrule that of a newer one.
     let Time(time) = run.created_at;
     Some(Notice {
-        level,
+        severity,
         step: run.run_number.saturating_mul(ATTEMPTS).saturating_add(run.attempt()),
-        only_updates: level == Level::Resolved,
-        ..event_notice(&key, event_id, time, level.color(), wording)
+        only_updates: severity == Severity::Resolved,
+        ..event_notice(&key, event_id, time, color_of(severity), wording)
     })
 }
 

@@ -1,4 +1,5 @@
-use papo_senders::{Level, Notice};
+use papo_protocol::Severity;
+use papo_senders::Notice;
 use serde_json::{Value, json};
 
 use crate::links;
@@ -55,7 +56,7 @@ fn a_group_lists_its_firing_alerts_newest_first() {
         notice.portuguese.history,
         "**Disparado: 2** · aviso\n- Mais recente: db2 is full · host=db2\n- Resolvido: db3 is full · host=db3"
     );
-    assert_eq!((notice.level, notice.time, notice.step), (Level::Warning, Some(5 * MINUTE), 4));
+    assert_eq!((notice.severity, notice.time, notice.step), (Severity::Warning, Some(5 * MINUTE), 4));
     assert_eq!(notice.parts.iter().map(|part| part.is_over).collect::<Vec<_>>(), [false, false, true]);
 }
 
@@ -63,7 +64,7 @@ fn a_group_lists_its_firing_alerts_newest_first() {
 fn a_resolved_group_is_short_and_has_the_time_of_its_end() {
     let notice = read(&[resolved("db1", 1, 9), resolved("db2", 5, 7)]);
     assert_eq!(notice.english.message, "**Resolved: DiskFull** · 2 alerts · env=prod");
-    assert_eq!((notice.level, notice.time), (Level::Resolved, Some(9 * MINUTE)));
+    assert_eq!((notice.severity, notice.time), (Severity::Resolved, Some(9 * MINUTE)));
 }
 
 #[test]
@@ -92,18 +93,18 @@ fn the_worst_firing_alert_sets_the_level() {
         alert["labels"] = severity;
         alert
     };
-    for (labels, level) in [
-        (json!({ "severity": "none" }), Level::Info),
-        (json!({ "severity": "Warning" }), Level::Warning),
-        (json!({ "severity": "page" }), Level::Critical),
-        (json!({}), Level::Critical),
+    for (labels, severity) in [
+        (json!({ "severity": "none" }), Severity::Info),
+        (json!({ "severity": "Warning" }), Severity::Warning),
+        (json!({ "severity": "page" }), Severity::Critical),
+        (json!({}), Severity::Critical),
     ] {
         let alerts = [
             with_severity(firing("a", 1), json!({ "severity": "info" })),
             with_severity(firing("b", 1), labels),
             with_severity(resolved("c", 1, 2), json!({ "severity": "critical" })),
         ];
-        assert_eq!(read(&alerts).level, level);
+        assert_eq!(read(&alerts).severity, severity);
     }
 }
 

@@ -1,4 +1,5 @@
-use papo_senders::{Level, Notice, Reading};
+use papo_protocol::Severity;
+use papo_senders::{Notice, Reading};
 use serde_json::{Value, json};
 
 use crate::reading;
@@ -100,7 +101,7 @@ fn a_review_after_the_merge_keeps_the_state() {
 fn an_issue_shows_its_state() {
     let notice = read("issues", &payload("closed", "issue", issue()));
     assert_eq!(notice.portuguese.message, "**Fechada: Fix it**\n[Issue #7](https://g/7) · acme/app · de ana");
-    assert_eq!(notice.level, Level::Info);
+    assert_eq!(notice.severity, Severity::Info);
 }
 
 #[test]
@@ -153,11 +154,11 @@ fn a_release_links_to_its_notes() {
 #[test]
 fn a_second_attempt_resolves_a_failed_run_but_a_fork_does_not() {
     let failed = read("workflow_run", &run("failure"));
-    assert_eq!((failed.level, failed.only_updates), (Level::Critical, false));
+    assert_eq!((failed.severity, failed.only_updates), (Severity::Critical, false));
     let mut payload = run("success");
     payload["workflow_run"]["run_attempt"] = json!(2);
     let passed = read("workflow_run", &payload);
-    assert_eq!((passed.level, passed.only_updates, &passed.key), (Level::Resolved, true, &failed.key));
+    assert_eq!((passed.severity, passed.only_updates, &passed.key), (Severity::Resolved, true, &failed.key));
     assert!((passed.time, passed.step) > (failed.time, failed.step));
     payload["workflow_run"]["head_repository"]["id"] = json!(2);
     assert_ne!(read("workflow_run", &payload).key, failed.key);

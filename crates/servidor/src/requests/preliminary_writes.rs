@@ -2,6 +2,7 @@
 
 use papo_access::PreliminaryWrite;
 use papo_chat::replica::{Answer as Verdict, ClientRequest, Input, Replica, ReplicaRequest, RequestToken};
+use papo_chat::reports::ReportWrite;
 use papo_protocol::clock::Now;
 use papo_protocol::wire::reply::Reason;
 use papo_protocol::{Outcome, Refusal};
@@ -55,6 +56,28 @@ impl<B> ClientRequests<B> {
             Input::Request(ReplicaRequest { token: answer_to, deadline: pending.deadline, request }),
         );
         None
+    }
+
+    /// Logs one write for the report of a hook. A report that has begun is finished whatever its quotas say.
+    pub(super) fn log_report(
+        &mut self,
+        now: Now,
+        replica: &mut Replica,
+        token: RequestToken,
+        write: ReportWrite,
+    ) -> Option<Outgoing<B>> {
+        let request = &self.pending.get(&token)?.request;
+        let service = request.service();
+        if !request.has_had_preliminary_write
+            && let Some(refused) = self.refuse_beyond_quota(now, replica, token)
+        {
+            return Some(refused);
+        }
+        let is_online = |user| self.live.online.is_online(user, now.instant);
+        match contain("order", service, || PreliminaryWrite::of_report(replica.chat(), write, &is_online)) {
+            Ok(preliminary) => self.log_preliminary(now, replica, token, token, preliminary),
+            Err(bug) => self.answer(now, replica, token, Err(bug)),
+        }
     }
 
     pub(super) fn preliminary_decided(

@@ -124,6 +124,7 @@ impl<B> ClientRequests<B> {
             Ok(Step::PreliminaryWrite(preliminary)) => {
                 return self.log_preliminary(now, replica, token, token, *preliminary);
             }
+            Ok(Step::Report(write)) => return self.log_report(now, replica, token, *write),
             Ok(Step::LookUp(index)) => {
                 let Body::Write(operation) = request.body.clone() else {
                     unreachable!("only writes have a target")

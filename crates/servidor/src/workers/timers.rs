@@ -1,7 +1,8 @@
-//! Logs what the state says is due: reminders, the end of guests, statuses and unanswered commands, and the flags that close the chat.
+//! Logs what the state says is due: reminders, the next times of what repeats, the end of guests, statuses and unanswered commands, and
+//! the flags that close the chat.
 
 use papo_chat::replica::{Answer as Verdict, RequestToken};
-use papo_chat::{DueReminder, administration, admission_to_keep, attention, preferences};
+use papo_chat::{DueReminder, administration, admission_to_keep, attention, preferences, schedule};
 use papo_protocol::log::Index;
 use papo_protocol::{Operation, Outcome};
 
@@ -30,8 +31,8 @@ impl Timers {
             return;
         }
         let (chat, time) = (cx.replica.chat(), cx.replica.due_time(cx.now));
-        let reminders =
-            attention::due_reminders(chat, time).map(|(user, it)| (Some((user, it.target)), it.into()));
+        let reminders = attention::due_reminders(chat, time).map(|(user, it)| (Some(user), it.into()));
+        let next_times = schedule::next_times(chat, time).map(|(user, it)| (Some(user), it.into()));
         let guests = administration::due_deactivations(chat, time).map(|it| (None, it));
         let overdue =
             chat.apps.overdue_interactions(cx.replica.agreed_time(cx.now)).map(|it| (None, it.into()));
@@ -43,12 +44,14 @@ impl Timers {
             .chain(guests)
             .chain(overdue)
             .chain(reminders)
+            .chain(next_times)
             .chain(statuses)
             .take(AT_ONCE)
             .collect();
-        for (reminder, operation) in due {
-            let user = reminder.map(|(user, _)| user);
-            self.writes.push((cx.write(user, operation), reminder));
+        for (user, operation) in due {
+            let reminded =
+                if let Operation::Remind(remind) = &operation { Some(remind.target) } else { None };
+            self.writes.push((cx.write(user, operation), user.zip(reminded)));
         }
     }
 

@@ -156,6 +156,14 @@ impl<'a> Author<'a> {
                 keys["at"] = timestamp::format(draw_time_to_send(rng, log)).into();
             }
             "unschedule" => keys["target"] = waiting().unwrap_or(1).into(),
+            "repeat" => {
+                let rule =
+                    json!({"weekdays": [1, 2, 3, 4, 5, 6, 7], "time": "09:00", "time_zone": "Asia/Tokyo"});
+                *keys = json!({"target": keys["target"], "rule": rule});
+            }
+            "any_hour" => *keys = json!({"channel": keys["channel"], "remove": keys["remove"]}),
+            "allow_notify_anyway" => keys["allowed"] = keys["earlier"].clone(),
+            "hook_settings" => *keys = json!({"id": keys["id"]}),
             "add_preview" => keys["address"] = "https://example.org/".into(),
             "mail_invitation" | "test_mail" | "request_email" | "confirm_email" | "mail_choices" => {
                 *keys = json!({"email": format!("{}@example.org", rng.u64(..)), "unread": rng.bool()});

@@ -10,6 +10,7 @@
 //! but does not push it again.
 
 pub(crate) mod read;
+mod requested;
 mod rules;
 
 use std::sync::Arc;
@@ -49,13 +50,17 @@ pub enum Route {
         /// Its [link](papo_protocol::Record::link).
         link: String,
     },
-    /// A message to which an edit has added a mention. It may be far from the end of its conversation.
+    /// A message to which an edit has added a mention, or of which its author notifies anyway. It may be far from the end of its conversation.
     LateMention {
         /// Its index.
         message: Index,
         /// Its [link](papo_protocol::Record::link).
         link: String,
     },
+    /// None: the receiver has asked for a test.
+    Test,
+    /// None that these browsers may learn of, because their sessions have expired. The notification has no title and no text.
+    SignIn,
 }
 
 /// What one person is told.
@@ -77,6 +82,28 @@ pub struct Notification {
     pub title: String,
     /// Its present text, as it was typed.
     pub text: Arc<str>,
+}
+
+impl Notification {
+    fn without_content(
+        user: Index,
+        receiver: &str,
+        subscriptions: Vec<Subscription>,
+        route: Route,
+        index: Index,
+    ) -> Self {
+        let receiver = receiver.to_owned();
+        Self {
+            user,
+            receiver,
+            subscriptions,
+            route,
+            thread: None,
+            index,
+            title: String::new(),
+            text: "".into(),
+        }
+    }
 }
 
 /// What follows a read.
@@ -101,6 +128,8 @@ pub struct Notifier {
     reminders: Vec<DueReminder>,
     /// The time of the next batch of messages, while reminders are being read. They must not put it off.
     postponed: Option<Instant>,
+    /// The pushes that people have asked for in the batch that is being read.
+    requested: Vec<Notification>,
 }
 
 impl Notifier {
@@ -113,6 +142,7 @@ impl Notifier {
             next_batch: Some(Instant::ZERO),
             reminders: Vec::new(),
             postponed: None,
+            requested: Vec::new(),
         }
     }
 
@@ -167,10 +197,12 @@ impl Notifier {
                 if self.postponed.take().is_some() {
                     self.reminders.clear();
                 }
+                self.requested.clear();
                 self.next_batch = Some(instant + INTERVAL);
                 return NotifierStep::Send(Vec::new());
             }
-            Some((progress, Found::Messages(messages))) => {
+            Some((progress, Found::Messages(messages, requested))) => {
+                self.requested = requested.iter().filter_map(|it| it.notification(chat, now)).collect();
                 let candidates = rules::candidates(chat, live, &messages, now);
                 if !candidates.is_empty() {
                     return NotifierStep::Read(NotifierRead(Read::Unread { progress, candidates }));
@@ -193,8 +225,24 @@ impl Notifier {
         self.cursor = progress.upto;
         let pause = if progress.has_more { BACKLOG_INTERVAL } else { INTERVAL };
         self.next_batch = self.postponed.take().or(Some(instant + pause));
-        NotifierStep::Send(notifications)
+        let all = notifications.into_iter().chain(self.requested.drain(..));
+        NotifierStep::Send(all.flat_map(|notification| withhold_content(notification, now)).collect())
     }
+}
+
+/// Gives the browsers whose sessions have expired a notification of their own, which tells nothing.
+fn withhold_content(mut notification: Notification, now: WallTime) -> impl Iterator<Item = Notification> {
+    let has_content = notification.route != Route::Test;
+    let expired =
+        notification.subscriptions.extract_if(.., |it| has_content && it.reads_until <= now).collect();
+    let sign_in = Notification::without_content(
+        notification.user,
+        &notification.receiver,
+        expired,
+        Route::SignIn,
+        notification.index,
+    );
+    [notification, sign_in].into_iter().filter(|it| !it.subscriptions.is_empty())
 }
 
 fn before(time: WallTime, span: Duration) -> WallTime {

@@ -8,6 +8,7 @@ use papo_protocol::clock::WallTime;
 use papo_protocol::log::{Entry, Index};
 use papo_protocol::{Operation, Timeline};
 
+use super::requested::RequestedPush;
 use super::rules::{Candidate, Message};
 use crate::views::following::{SharedAudience, Watchers};
 use crate::views::rosters::is_roster;
@@ -63,7 +64,7 @@ pub(super) struct Progress {
 
 #[derive(Debug)]
 pub(super) enum Found {
-    Messages(Vec<Message>),
+    Messages(Vec<Message>, Vec<RequestedPush>),
     Unread(Vec<(Candidate, Arc<Entry>)>),
     Reminders(Vec<Option<Entry>>),
 }
@@ -75,16 +76,18 @@ impl NotifierRead {
             Read::Messages { after, since, early } => {
                 let start = last_before(tables, after, since);
                 let (mut upto, mut messages, mut audiences) = (start, Vec::new(), Audiences::default());
+                let mut requested = Vec::new();
                 for index in start + 1..=tables.applied().min(start + BATCH) {
                     let entry = tables.entry(index);
                     if entry.as_ref().is_some_and(|entry| early.contains(&entry.time)) {
                         break;
                     }
+                    requested.extend(entry.as_ref().and_then(|entry| RequestedPush::read(tables, entry)));
                     messages.extend(entry.and_then(|entry| message(tables, &entry, &mut audiences)));
                     upto = index;
                 }
                 let progress = Progress { upto, has_more: upto == start + BATCH };
-                NotifierReadDone { progress, found: Found::Messages(messages) }
+                NotifierReadDone { progress, found: Found::Messages(messages, requested) }
             }
             Read::Reminders { progress, reminders } => {
                 let messages = reminders.iter().map(|reminder| present_entry(tables, reminder.message));
@@ -160,7 +163,7 @@ fn message(tables: &dyn Tables, entry: &Entry, audiences: &mut Audiences) -> Opt
     let (index, thread) = match operation {
         Operation::EditMessage(edit) => (edit.target, edit.thread),
         Operation::MentionNewcomer(mention) => (mention.target, mention.thread),
-        _ => (at, operation.extensions()?.reply_to),
+        _ => (at, operation.extensions().filter(|extensions| !extensions.quiet)?.reply_to),
     };
     if !was_accepted(tables, entry) || tables.get(List::Revisions, index) == Some(0) {
         return None;
@@ -198,7 +201,7 @@ fn is_unread(
         && !(is_counted && is_ticked(tables, user, place, index, at))
 }
 
-fn present_entry(tables: &dyn Tables, index: Index) -> Option<Entry> {
+pub(super) fn present_entry(tables: &dyn Tables, index: Index) -> Option<Entry> {
     let mut entry = tables.entry(index)?;
     present(tables, &mut entry);
     Some(entry)

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use papo_protocol::clock::WallTime;
 use papo_protocol::log::{Entry, Index};
 use papo_protocol::operation::EVERYBODY;
-use papo_protocol::{ConversationId, NotifyLevel, Timeline};
+use papo_protocol::{ConversationId, NotifyLevel, Subscription, Timeline};
 
 use crate::views::following::SharedAudience;
 use crate::{
@@ -52,7 +52,7 @@ pub(super) struct Candidate {
     pub(super) index: Index,
     pub(super) at: Index,
     pub(super) is_shared: bool,
-    author: Index,
+    pub(super) author: Index,
 }
 
 /// For each subscriber, the newest message that concerns them in each conversation and thread, and each late mention; oldest first.
@@ -156,11 +156,15 @@ pub(super) fn reminder(
     entry: &Entry,
     now: WallTime,
 ) -> Option<Notification> {
-    chat.attention.reminders.get(user, message).filter(|it| {
-        it.is_unread && !chat.preferences.is_paused(user, now) && !chat.accounts.is_removed(user)
-    })?;
+    chat.attention
+        .reminders
+        .get(user, message)
+        .filter(|it| it.is_unread && !chat.accounts.is_removed(user))?;
     let (conversation, record, author) =
         (attention::saved_in(chat, user, message)?, records::record(chat, entry)?, entry.author.id(message));
+    if chat.preferences.is_paused(user, now) && !chat.preferences.rings_at_any_hour(user, conversation) {
+        return None;
+    }
     let candidate =
         Candidate { user, conversation, thread: None, index: message, at, is_shared: false, author };
     let plain = notification(chat, candidate, record.text()?.into(), now)?;
@@ -171,17 +175,21 @@ pub(super) fn reminder(
     })
 }
 
-fn notification(
+/// The subscriptions of a user that get pushes now.
+pub(super) fn browsers(chat: &ChatState, user: Index, now: WallTime) -> Vec<Subscription> {
+    let is_barred =
+        |id| credentials::is_session_barred(chat, user, chat.credentials.subscriptions.by_id[&id].session_id);
+    chat.credentials.subscriptions(user).filter(|it| it.until > now && !is_barred(it.id)).collect()
+}
+
+pub(super) fn notification(
     chat: &ChatState,
     candidate: Candidate,
     text: Arc<str>,
     now: WallTime,
 ) -> Option<Notification> {
     let Candidate { user, conversation, thread, index, at, author, .. } = candidate;
-    let is_barred =
-        |id| credentials::is_session_barred(chat, user, chat.credentials.subscriptions.by_id[&id].session_id);
-    let subscriptions: Vec<_> =
-        chat.credentials.subscriptions(user).filter(|it| it.until > now && !is_barred(it.id)).collect();
+    let subscriptions = browsers(chat, user, now);
     if subscriptions.is_empty() || chat.messages.is_deleted_message(index) {
         return None;
     }
@@ -211,19 +219,10 @@ fn notification(
     Some(Notification { user, receiver, subscriptions, route, thread, index: at, title, text })
 }
 
-/// The user's level, or `None` while they are paused, are outside their working hours, or take no part in the conversation.
+/// The user's level, or `None` while they are silenced, or take no part in the conversation.
 fn level(chat: &ChatState, user: Index, conversation: ConversationId, now: WallTime) -> NotifyLevel {
-    let is_member = match conversation {
-        ConversationId::Channel(channel) => chat.channels.is_member(user, channel),
-        ConversationId::User(_) => true,
-    };
-    // Only reminders call in a user's own notes, and the user has chosen their time.
-    let is_own_note = conversation == ConversationId::User(user);
-    let listens = is_member
-        && !chat.accounts.is_removed(user)
-        && channels::may_open(chat, user, conversation)
-        && !chat.preferences.is_paused(user, now)
-        && (is_own_note || !chat.preferences.off_hours(user, now).0);
+    let listens = attention::listens_to(chat, user, conversation)
+        && chat.preferences.silenced_until(user, conversation, now).is_none();
     if listens { preferences::notify_level(chat, user, conversation) } else { NotifyLevel::None }
 }
 

@@ -50,6 +50,7 @@ pub(super) fn page(
             call,
             unread,
             remind_at,
+            repeats: chat.schedule.repetitions.rule_of((user, stored.entry.index)),
         }));
     }
     page

@@ -10,5 +10,6 @@ pub(crate) mod password;
 pub(crate) mod password_rules;
 pub(crate) mod require_second_factor;
 pub(crate) mod subscribe;
+pub(crate) mod test_push;
 pub(crate) mod unsubscribe;
 pub(crate) mod use_code;

@@ -46,17 +46,22 @@ impl Rule for Subscribe {
         let since = timekeeping::wall_time_of(chat, context);
         let latest = since.plus(SESSION_LIFETIME);
         // Other sessions are extended by use.
-        let until = self
+        let reads_until = self
             .0
             .session_until
             .filter(|_| {
                 chat.accounts.is_without_password(user) || SessionKind::of(session_id) == SessionKind::SignOn
             })
             .map_or(latest, |until| until.min(latest));
+        let mut until = reads_until;
+        if chat.cluster.rules().pushes_after_sign_on() && SessionKind::of(session_id) == SessionKind::SignOn {
+            until = credentials::end_of_sign_on(chat, user).unwrap_or(until).clamp(until, latest);
+            credentials::keep_device_until(chat, user, session_id, until);
+        }
         credentials::add_subscription(
             chat,
             self.0.id,
-            StoredSubscription { user, session_id, since, until, texts },
+            StoredSubscription { user, session_id, since, until, reads_until, texts },
         );
         for id in chat.credentials.subscriptions.ids_of(user).into_iter().rev().skip(Self::MAX_PER_USER) {
             credentials::end_subscription(chat, id);

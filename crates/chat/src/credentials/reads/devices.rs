@@ -25,7 +25,9 @@ impl QueryRule for ListDevices {
         let (user, now) = (asker.user()?, asker.time);
         let mut known = credentials::devices_with_details(asker.chat, user);
         known.expire(now);
-        known.by_session.retain(|_, device| now < device.until);
+        let pushed = asker.chat.credentials.pushed_sessions(user).filter(|(_, until)| now < *until);
+        let pushed: Vec<_> = pushed.map(|(session, _)| session).collect();
+        known.by_session.retain(|session, device| now < device.until || pushed.contains(session));
         if let Some(SessionClaims { id, until, .. }) = self.asker {
             known.note(id, Device::new(DeviceLabel::default(), now, until));
         }

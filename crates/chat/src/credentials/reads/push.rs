@@ -12,8 +12,11 @@ impl QueryRule for PushStatus {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (user, stored) = (asker.user()?, &asker.chat.credentials.subscriptions.by_id);
         let stored = self.endpoint.as_deref().and_then(|endpoint| stored.get(&Subscription::id_of(endpoint)));
-        let subscribed =
-            stored.is_some_and(|it| it.user == user && asker.time < it.since.plus(RENEWAL).min(it.until));
+        let subscribed = stored.is_some_and(|it| {
+            it.user == user
+                && self.asker.is_none_or(|session| session.id == it.session_id)
+                && asker.time < it.since.plus(RENEWAL).min(it.reads_until)
+        });
         Ok(Plan::Reply(QueryReply::PushStatus(Box::new(PushInfo { key: None, subscribed }))))
     }
 }

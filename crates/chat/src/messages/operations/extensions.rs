@@ -68,7 +68,7 @@ pub(super) fn apply_message(
 ) -> Result<(), Refusal> {
     require_message_sender(extensions, chat, context, conversation)?;
     files::attach(chat, context, conversation.id(context.index), &extensions.files)?;
-    let ApplyContext { author, is_tracked, .. } = context;
+    let (author, is_tracked) = (context.author, context.is_tracked && !extensions.quiet);
     chat.note(Change::Posted {
         author,
         time: context.time,

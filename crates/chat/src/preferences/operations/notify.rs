@@ -1,11 +1,11 @@
 use papo_protocol::operation::{LevelChoice, SetNotifyLevel};
 use papo_protocol::{ConversationId, NotifyLevel, Refusal};
 
+use crate::ChatState;
 use crate::consequences::NoConsequences;
 use crate::operation::{ApplyContext, Rule};
-use crate::preferences::levels::note_watching;
+use crate::preferences::levels::{note_watching, require_own_conversation};
 use crate::views::Change;
-use crate::{ChatState, channels};
 
 impl Rule for SetNotifyLevel {
     fn use_state(&mut self, _: &ChatState) {
@@ -14,21 +14,8 @@ impl Rule for SetNotifyLevel {
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        let conversation = match (&self.channel, &self.with) {
-            (Some(channel), _) => {
-                ConversationId::Channel(channels::require_participant(chat, context, channel)?)
-            }
-            (None, Some(with)) => {
-                chat.accounts.user_names().require(with, Refusal::NoSuchUser)?;
-                if !context.is_restored
-                    && !chat.channels.may_look_back(context.author, with.id(context.index))
-                {
-                    return Err(Refusal::NoSuchUser);
-                }
-                ConversationId::User(with.id(context.index))
-            }
-            (None, None) => return Err(Refusal::NoSuchChannel),
-        };
+        let conversation =
+            require_own_conversation(chat, context, self.channel.as_ref(), self.with.as_ref())?;
         let levels = &mut chat.preferences.notifications.entry(context.author).or_default().levels;
         match self.level {
             LevelChoice::All => levels.insert(conversation, NotifyLevel::All),

@@ -1,7 +1,7 @@
 use papo_protocol::Refusal;
 use papo_protocol::clock::{WallTime, timestamp};
 use papo_protocol::operation::SetWorkingHours;
-use papo_protocol::query::{ChosenLevel, ChosenPreferences, Preferences, QueryReply};
+use papo_protocol::query::{ChosenConversation, ChosenLevel, ChosenPreferences, Preferences, QueryReply};
 
 use crate::channels;
 use crate::preferences::working_hours::Schedule;
@@ -17,6 +17,11 @@ impl QueryRule for Preferences {
                 let (channel, with) = channels::conversation_keys(chat, of);
                 ChosenLevel { channel, with, level }
             });
+        let any_hour = chosen.into_iter().flat_map(|chosen| &chosen.any_hour);
+        let any_hour = any_hour.filter(|of| channels::may_open(chat, user, **of)).map(|of| {
+            let (channel, with) = channels::conversation_keys(chat, *of);
+            ChosenConversation { channel, with }
+        });
         let paused = chat.preferences.is_paused(user, asker.time);
         let until =
             chosen.and_then(|chosen| chosen.paused_until).filter(|until| paused && *until != WallTime::NEVER);
@@ -40,6 +45,8 @@ impl QueryRule for Preferences {
             hours_change_at,
             default_level: Some(chat.preferences.default_level(user)),
             keywords: chat.preferences.keywords.of(user).map(str::to_owned).collect(),
+            any_hour: any_hour.collect(),
+            forbids_notify_anyway: chat.preferences.forbids_notify_anyway(user),
         }))))
     }
 }

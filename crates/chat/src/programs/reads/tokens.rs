@@ -1,11 +1,12 @@
 use papo_protocol::accounts::roles::OPERATOR;
 use papo_protocol::clock::timestamp;
-use papo_protocol::query::{QueryReply, TokenInfo, TokenList, Tokens};
-use papo_protocol::{ConversationId, Refusal};
+use papo_protocol::query::{HookInfo, QueryReply, TokenInfo, TokenList, Tokens};
+use papo_protocol::{ConversationId, MailLanguage, Refusal};
 
+use crate::programs::hooks::Hook;
 use crate::programs::tokens::{Purpose, Token};
 use crate::query::{Asker, Plan, QueryRule};
-use crate::{ChatState, programs};
+use crate::{ChatState, handles, programs};
 
 impl QueryRule for Tokens {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
@@ -41,5 +42,18 @@ fn describe(chat: &ChatState, token: &Token) -> TokenInfo {
     };
     let (id, created) = (token.digest.id(), timestamp::format(token.created));
     let by = (token.author != OPERATOR).then(|| chat.accounts.user_names().display(token.author).to_owned());
-    TokenInfo { id, name, user, channel, created, by, bot: chat.accounts.is_bot(token.user) }
+    let settings = token.channel().map(|_| settings_of(chat, id));
+    TokenInfo { id, name, user, channel, created, by, bot: chat.accounts.is_bot(token.user), settings }
+}
+
+fn settings_of(chat: &ChatState, id: u64) -> HookInfo {
+    let unset = Hook::default();
+    let hook = chat.programs.hooks.get(id).unwrap_or(&unset);
+    let notified = hook.notify.iter().filter_map(|name| handles::present_id(chat, *name));
+    HookInfo {
+        notify: notified.map(|name| chat.accounts.user_names().display(name).to_owned()).collect(),
+        expect_every: hook.expect_every,
+        language: hook.language.unwrap_or(MailLanguage::English),
+        silent: hook.alarm.is_some() && !hook.have_calls_returned(),
+    }
 }

@@ -8,7 +8,9 @@ use crate::{ChatState, schedule};
 impl Rule for ReturnScheduled {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require_native()?;
-        schedule::return_scheduled(chat, self.writer, self.target, self.refusal);
+        if !schedule::is_between_times(chat, self.writer, self.target) {
+            schedule::return_scheduled(chat, self.writer, self.target, self.refusal);
+        }
         Ok(())
     }
 }

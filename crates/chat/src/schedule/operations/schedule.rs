@@ -13,7 +13,7 @@ use crate::views::Change;
 use crate::{ChatState, timekeeping};
 
 /// How far a time may have passed while its request was on its way.
-const TOLERANCE: Duration = Duration::from_secs(30);
+pub(in crate::schedule) const TOLERANCE: Duration = Duration::from_secs(30);
 
 /// Checks what a backup need not prove again.
 fn require_acceptable(
@@ -31,6 +31,10 @@ fn require_acceptable(
     }
     if replaced.is_none() && chat.schedule.of(context.author).count() >= MAX_SCHEDULED {
         return Err(Refusal::TooManyScheduled);
+    }
+    let repeats = |target| chat.schedule.repetitions.repeats((context.author, target));
+    if !new.can_repeat() && request.0.target.is_some_and(repeats) {
+        return Err(Refusal::CannotRepeat);
     }
     for file in &new.files {
         chat.files.require_complete_upload(context.author, *file)?;
@@ -70,6 +74,7 @@ impl Rule for ScheduleMessage {
             require_acceptable(self, chat, context, &new)?;
         }
         if let Some(replaced) = self.0.target {
+            chat.schedule.repetitions.transfer((author, replaced), (author, index));
             schedule::end_scheduled(chat, author, replaced, &new.files);
         }
         if self.0.message.is_none() {

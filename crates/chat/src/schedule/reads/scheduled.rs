@@ -32,6 +32,7 @@ fn show_scheduled(chat: &ChatState, author: Index, entry: &Entry) -> Option<Sche
         continues: waiting.continues,
         source: controls.and_then(SetControls::source).map(str::to_owned),
         refused: waiting.refusal.map(|refusal| refusal.as_str().to_owned()),
+        repeats: chat.schedule.repetitions.rule_of((author, entry.index)),
     })
 }
 

@@ -513,11 +513,19 @@ fn hook() -> Value {
     let list = json!({ "type": "array", "items": { "type": "object" } });
     let whole = json!({ "type": "string", "description": "In a form: the whole message as JSON, instead of the other keys." });
     // One schema for both types: openapi-generator would import a class for the form, but not write it.
-    let keys = json!({ "text": { "type": "string" }, "attachments": list, "blocks": list, "payload": whole });
+    let keys = json!({
+        "text": { "type": "string" },
+        "attachments": list,
+        "blocks": list,
+        "key": { "type": "string", "description": "Changes the message that the hook has posted with this key, if there is one." },
+        "state": { "type": "string", "description": "With `key`: `firing`, `warning`, `resolved`, or `info`, which is the default." },
+        "time": { "type": "string", "description": "With `key`: when that state began, in RFC 3339 or in seconds since 1970." },
+        "payload": whole,
+    });
     let payload = json!({ "type": "object", "properties": keys });
     json!({
         "operationId": "incoming_webhook",
-        "summary": "Posts a message in Slack's format to the channel of a hook",
+        "summary": "Posts a message to the channel of a hook, or changes one",
         "description": texts::HOOK,
         "security": [],
         "parameters": [
@@ -529,7 +537,7 @@ fn hook() -> Value {
             "content": { "application/json": { "schema": payload }, "application/x-www-form-urlencoded": { "schema": payload } },
         },
         "responses": {
-            "200": text("`ok`: the message is stored on a majority."),
+            "200": text("`ok`: what the delivery has changed is stored on a majority."),
             "4XX": text(texts::HOOK_REFUSALS),
             "503": text("The message was not confirmed within 9 seconds, and may still appear. Or the gateway has no memory for it."),
         },

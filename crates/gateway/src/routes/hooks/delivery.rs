@@ -8,11 +8,14 @@ use papo_client::Reason;
 use papo_protocol::FileId;
 use papo_protocol::operation::{Color, Extensions, SendToChannel};
 use papo_protocol::wire::request::{Body, Request};
-use papo_slack::{IdNames, LongMessage, Message};
+use papo_senders::OwnKey;
+use papo_slack::{IdNames, Keyed, LongMessage, Message};
 use serde_json::json;
 
-use super::Refused;
+use super::content::content_type;
+use super::{Refused, report};
 use crate::admission::body;
+use crate::random::random_text;
 use crate::routes::api::files::WholeText;
 use crate::routes::posting::{self, Additions};
 use crate::routes::slack::archives;
@@ -35,7 +38,31 @@ pub(super) struct Delivery<'a> {
 }
 
 impl Delivery<'_> {
-    pub(super) async fn publish(&self) -> Result<(), Refused> {
+    pub(super) async fn deliver(&self) -> Result<(), Refused> {
+        if let Some(keyed) = &self.message.keyed {
+            return self.report(keyed).await;
+        }
+        // If only counting the call fails, a retry would post the message twice.
+        let (published, _) = tokio::join!(self.publish(), report::count_call(self.web, self.token));
+        published
+    }
+
+    async fn report(&self, Keyed { key, state, time }: &Keyed) -> Result<(), Refused> {
+        if self.message.whole_text.is_some() {
+            return Err(Refused::TooLongWithKey);
+        }
+        let text = &archives::replace_in(self.web, self.root, &self.message.text);
+        let delivery = &self.request_id(0).unwrap_or_else(random_text);
+        let color = self.color().map(|Color(bytes)| bytes);
+        let notice = OwnKey { key, state, time, text, color, delivery }.notice().map_err(Refused::Format)?;
+        report::send(self.web, self.token, &notice).await.map_err(Refused::Chat)
+    }
+
+    fn color(&self) -> Option<Color> {
+        self.message.color.as_ref().and_then(|color| color.parse().ok())
+    }
+
+    async fn publish(&self) -> Result<(), Refused> {
         let Some(whole_text) = &self.message.whole_text else {
             return Ok(self.post(&self.message.text, None, 0).await?);
         };
@@ -62,7 +89,7 @@ impl Delivery<'_> {
     }
 
     async fn post_in_parts(&self, whole_text: &str) -> Result<(), Refused> {
-        let (body, content_type) = (self.body.clone(), super::content_type(self.headers).to_owned());
+        let (body, content_type) = (self.body.clone(), content_type(self.headers).to_owned());
         let (shown, plain) = (self.message.text.clone(), json!({ "text": whole_text, "mrkdwn": false }));
         let read = move || {
             let parts = |arguments: &_| {
@@ -83,13 +110,12 @@ impl Delivery<'_> {
     }
 
     async fn post(&self, text: &str, file: Option<FileId>, part: usize) -> Result<(), refused::Refused> {
-        let color: Option<Color> = self.message.color.as_ref().and_then(|color| color.parse().ok());
         let operation = SendToChannel {
             // The servidor puts the hook's channel here.
             channel: "hook".into(),
             message: archives::replace_in(self.web, self.root, text).into(),
             extensions: Extensions {
-                color,
+                color: self.color(),
                 files: file.into_iter().map(Into::into).collect(),
                 ..Extensions::default()
             },

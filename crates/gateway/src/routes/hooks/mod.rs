@@ -1,13 +1,16 @@
 //! Incoming webhooks, as Slack and Mattermost offer them: `POST /hooks/TOKEN` publishes a message in the hook's channel.
+//! A delivery with a key, or in the format of Alertmanager, Grafana or GitHub, changes the message of that key instead.
 //!
 //! The path is a secret. Nothing here logs it or repeats it in an answer.
 
+mod content;
 mod delivery;
+mod report;
 mod wrong_tokens;
 
 use axum::body::{Body, Bytes};
 use axum::extract::State;
-use axum::http::header::{ALLOW, CONTENT_ENCODING, CONTENT_TYPE, RETRY_AFTER, USER_AGENT};
+use axum::http::header::{ALLOW, RETRY_AFTER, USER_AGENT};
 use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
 use axum::routing::any;
@@ -15,9 +18,11 @@ use axum::{Extension, Router};
 use papo_client::{Failure, Reason, Refusal};
 use papo_protocol::HOOK_PREFIX;
 use papo_protocol::wire::request::{self, Request};
-use papo_slack::{Message, PayloadError};
+use papo_senders::FormatError;
+use papo_slack::PayloadError;
 use papo_transport::Home;
 
+use self::content::Content;
 use self::delivery::Delivery;
 pub(super) use self::wrong_tokens::WrongTokens;
 use super::language::Language;
@@ -40,7 +45,9 @@ enum Refused {
     Compressed,
     Unread(Unread),
     Payload(PayloadError),
+    Format(FormatError),
     TooLongWithoutFile,
+    TooLongWithKey,
     Chat(Failure),
 }
 
@@ -120,10 +127,23 @@ async fn deliver(
     lease: &Lease,
 ) -> Result<(), Refused> {
     let head = headers.clone();
-    let (message, body) =
-        body::parse_in_turn(&web.memory, move || read(&head, body)).await.map_err(Refused::Chat)??;
-    lease.set(body.len() + message.whole_text.as_ref().map_or(0, String::len));
-    match (Delivery { web, token, headers, root, body, message }).publish().await {
+    let content = body::parse_in_turn(&web.memory, move || content::read(&head, body))
+        .await
+        .map_err(Refused::Chat)??;
+    let delivered = match content {
+        Content::Message(message, body) => {
+            lease.set(body.len() + message.whole_text.as_ref().map_or(0, String::len));
+            (Delivery { web, token, headers, root, body, message }).deliver().await
+        }
+        Content::Notice(notice) => report::send(web, token, &notice).await.map_err(Refused::Chat),
+        Content::Ignored => report::count_call(web, token).await.map(drop).map_err(Refused::Chat),
+        Content::Nothing => match report::count_call(web, token).await {
+            Ok(true) => Ok(()),
+            Ok(false) => Err(Refused::Payload(PayloadError::NoText)),
+            Err(failure) => Err(Refused::Chat(failure)),
+        },
+    };
+    match delivered {
         Ok(()) => {
             web.wrong_tokens.trust(token);
             Ok(())
@@ -133,27 +153,6 @@ async fn deliver(
         }
         Err(refused) => Err(refused),
     }
-}
-
-/// Returns the message, and the decompressed body.
-fn read(headers: &HeaderMap, body: Bytes) -> Result<(Message, Bytes), Refused> {
-    let message = |body: Bytes| Ok((Message::read_as(&body, content_type(headers))?, body));
-    let coding = headers.get(CONTENT_ENCODING).and_then(|value| value.to_str().ok());
-    let coding = coding.unwrap_or_default().to_ascii_lowercase();
-    let is_known = matches!(coding.as_str(), "gzip" | "x-gzip" | "deflate");
-    match is_known.then(|| papo_slack::decompress(&body, BODY + 1)).flatten() {
-        Some(body) if body.len() > BODY => Err(Refused::Unread(Unread::TooLarge)),
-        Some(body) => message(body.into()).map_err(Refused::Payload),
-        // Mattermost ignores the header, and some senders put their charset there.
-        None => message(body).map_err(|error| {
-            let is_compressed = is_known || matches!(coding.as_str(), "br" | "zstd" | "compress");
-            if is_compressed { Refused::Compressed } else { Refused::Payload(error) }
-        }),
-    }
-}
-
-fn content_type(headers: &HeaderMap) -> &str {
-    headers.get(CONTENT_TYPE).and_then(|value| value.to_str().ok()).unwrap_or_default()
 }
 
 fn wrong_token(web: &Web, home: Home, token: &str) -> Refused {
@@ -192,11 +191,17 @@ impl Refused {
             Self::WrongToken => StatusCode::NOT_FOUND,
             Self::TooManyWrongTokens => StatusCode::TOO_MANY_REQUESTS,
             Self::Compressed => StatusCode::UNSUPPORTED_MEDIA_TYPE,
-            Self::Unread(Unread::TooLarge) | Self::TooLongWithoutFile => StatusCode::PAYLOAD_TOO_LARGE,
+            Self::Unread(Unread::TooLarge) | Self::TooLongWithoutFile | Self::TooLongWithKey => {
+                StatusCode::PAYLOAD_TOO_LARGE
+            }
             Self::Unread(Unread::NoMemory) => StatusCode::SERVICE_UNAVAILABLE,
-            Self::Unread(Unread::Broken) | Self::Payload(_) => StatusCode::BAD_REQUEST,
+            Self::Unread(Unread::Broken) | Self::Payload(_) | Self::Format(_) => StatusCode::BAD_REQUEST,
             // As Slack answers.
             Self::Chat(failure) if failure.reason == Refusal::Archived.into() => StatusCode::GONE,
+            // No sender retries after a conflict.
+            Self::Chat(failure) if failure.reason == Refusal::ReportOvertaken.into() => {
+                StatusCode::SERVICE_UNAVAILABLE
+            }
             Self::Chat(failure) => status::of(failure.reason),
         }
     }
@@ -223,9 +228,14 @@ impl Refused {
                 "Nothing was posted. A text of over 128 KiB needs a file, but this chat has files turned off, has no room for them, or has not finished its upgrade.",
                 "Nada foi publicado. Um texto de mais de 128 KiB precisa de um arquivo, mas este chat não aceita arquivos, não tem espaço para eles, ou não terminou a atualização.",
             ),
+            Self::TooLongWithKey => (
+                "Nothing was posted. A message with a `key` can have 8 KiB, and no file.",
+                "Nada foi publicado. Uma mensagem com `key` pode ter 8 KiB, e nenhum arquivo.",
+            ),
             Self::Unread(Unread::Broken) => ("The body is incomplete.", "O corpo chegou incompleto."),
             Self::Unread(Unread::NoMemory) => NO_MEMORY,
             Self::Payload(error) => return language.pick(error.to_string(), error.description()),
+            Self::Format(error) => return language.pick(error.to_string(), error.description()),
             Self::Chat(failure) => match failure.reason {
                 Reason::IdReused => (
                     "This Idempotency-Key or X-Gitea-Delivery was used for another message.",

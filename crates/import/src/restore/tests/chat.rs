@@ -313,9 +313,15 @@ impl MemoryChat {
         for service in Operation::WIRE_NAMES.iter().filter(|service| **service != "login") {
             let mut operation = sample(service, "geral", "ana");
             // These need the rights of `publish`, `edit` and `delete`, and trying each on every message is slow.
-            let repeats_a_right =
-                ["schedule", "add_preview", "remove_preview", "thread_title", "thread_context"]
-                    .contains(service);
+            let repeats_a_right = [
+                "schedule",
+                "add_preview",
+                "remove_preview",
+                "thread_title",
+                "thread_context",
+                "notify_anyway",
+            ]
+            .contains(service);
             if repeats_a_right || operation.facts().requester == Requester::Servidor {
                 continue;
             }

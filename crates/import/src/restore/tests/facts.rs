@@ -69,6 +69,7 @@ impl Facts {
         }
         for token in list(chat, "", "tokens", "tokens") {
             self.set("credentials", &format!("token {}", token["id"]), json!(true));
+            self.copy(&format!("hook {}", token["id"]), &token["settings"], "expect_every");
         }
         for id in list(chat, "", "read_tokens", "ids") {
             self.set("credentials", &format!("only_reads {id}"), json!(true));
@@ -112,7 +113,11 @@ impl Facts {
         self.copy(subject, &zone, "time_zone");
         self.copy(subject, &factor, "enabled");
         self.copy("chat", &factor, "required");
-        self.copy(subject, &preferences, "paused_until working_hours keywords default_level");
+        self.copy(
+            subject,
+            &preferences,
+            "paused_until working_hours keywords default_level forbids_notify_anyway",
+        );
         let link = |index: &Value| Some(chat.record(index.as_u64()?)?.link());
         let place = |it: &Value| match it["channel"].as_str() {
             Some(channel) => format!("#{channel}"),
@@ -131,6 +136,9 @@ impl Facts {
         }
         for chosen in items(&preferences["conversations"]) {
             self.set(subject, &format!("level {}", place(chosen)), chosen["level"].clone());
+        }
+        for chosen in items(&preferences["any_hour"]) {
+            self.set(subject, &format!("any_hour {}", place(chosen)), json!(true));
         }
         for section in items(&sidebar["sections"]) {
             self.set(subject, &format!("section {:?}", link(&section["id"])), section["name"].clone());

@@ -190,6 +190,7 @@ fn the_property_covers_every_operation() {
             "import_mark",
             "past_act",
             "past_calls",
+            "hook_key",
             "attach",
             "audit_note",
             "invitation_note",

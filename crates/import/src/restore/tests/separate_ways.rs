@@ -384,7 +384,7 @@ fn the_newer_decision_wins_nothing_erased_returns_and_a_second_import_changes_no
     // These decide nothing, and only the export of another chat or a servidor's own notes bring them.
     let mut covered = BTreeSet::from(["attach", "import_mark", "audit_note", "invitation_note"]);
     // These decide nothing either, and `supplements` has them.
-    covered.extend(["past_act", "past_calls"]);
+    covered.extend(["past_act", "past_calls", "hook_key"]);
     // No backup has these.
     covered.extend([
         "record_archive",

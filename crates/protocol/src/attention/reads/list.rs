@@ -4,6 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::log::Index;
+use crate::operation::Recurrence;
 use crate::query::PresentMessage;
 
 /// Messages from several conversations.
@@ -47,6 +48,9 @@ pub struct ListedMessage {
     /// The time of the asker's reminder, if they have set one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub remind_at: Option<String>,
+    /// When that reminder repeats. `remind_at` is then its next time.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub repeats: Option<Box<Recurrence>>,
 }
 
 /// Why a message is meant for somebody.

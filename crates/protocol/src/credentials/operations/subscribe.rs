@@ -9,7 +9,8 @@ use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
 /// Stores or renews a browser's subscription to Web Push. Its endpoint has no other owner afterwards.
 ///
-/// It lasts 30 days, or until the session ends. An account can have 20.
+/// It lasts 30 days, or until the session is ended. After a session of single sign-on has expired, pushes have no content, and stop 30
+/// days after the sign-on. An account can have 20.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(transparent)]
 pub struct Subscribe(pub Box<SubscribeFields>);

@@ -81,6 +81,9 @@ pub struct Extensions {
     pub expired: bool,
     /// Whether a reply is shown in its conversation too.
     pub also_to_channel: bool,
+    /// Whether it is a reply that notifies nobody and is never unread. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
+    pub quiet: bool,
 }
 
 impl Serialize for Extensions {
@@ -110,6 +113,9 @@ impl Serialize for Extensions {
         if self.also_to_channel {
             map.serialize_entry("also_to_channel", &true)?;
         }
+        if self.quiet {
+            map.serialize_entry("quiet", &true)?;
+        }
         map.end()
     }
 }
@@ -130,6 +136,7 @@ impl Extensions {
             !self.files.is_empty(),
             self.expired,
             self.also_to_channel,
+            self.quiet,
         ];
         keys.into_iter().map(usize::from).sum()
     }
@@ -198,6 +205,8 @@ macro_rules! message_encoding {
                     expired: Option<bool>,
                     #[serde(default, deserialize_with = "super::color::if_valid")]
                     also_to_channel: Option<bool>,
+                    #[serde(default, deserialize_with = "super::color::if_valid")]
+                    quiet: Option<bool>,
                 }
                 #[derive(serde::Deserialize)]
                 struct Stored(NameRef, Text, #[serde(default)] Extensions);
@@ -214,6 +223,7 @@ macro_rules! message_encoding {
                         bot,
                         expired,
                         also_to_channel,
+                        quiet,
                     } = Flat::deserialize(deserializer)?;
                     let message = caption.filter(|_| !files.is_empty()).map(Text::from).or(message);
                     // A record of a deleted message has no text either.
@@ -230,6 +240,7 @@ macro_rules! message_encoding {
                         files,
                         expired,
                         also_to_channel,
+                        quiet: quiet == Some(true) && reply_to.is_some(),
                     };
                     return Ok(Self { $to, message, extensions });
                 }

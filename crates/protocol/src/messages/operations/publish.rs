@@ -10,7 +10,8 @@ use crate::operation::{
 /// Sends a message to a channel.
 ///
 /// The reply has its `index` and its `link`. Only a much later retry may lack the link. `uncalled` lists up to ten mentions that
-/// notified nobody. If one has a `user`, send `invite` and then `mention` to notify that person.
+/// notified nobody. If one has a `user`, send `invite` and then `mention` to notify that person. `silenced` lists those who are
+/// not notified at this hour.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, JsonSchema)]
 pub struct SendToChannel {
     /// Must exist and be visible to the author.

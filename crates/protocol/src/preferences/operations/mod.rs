@@ -1,5 +1,7 @@
 //! The operations of this subject.
 
+pub(crate) mod allow_notify_anyway;
+pub(crate) mod any_hour;
 pub(crate) mod arrange;
 pub(crate) mod keywords;
 pub(crate) mod notify;

@@ -34,6 +34,23 @@ pub struct ChosenPreferences {
     /// The words and phrases that notify them like a mention.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub keywords: Vec<String>,
+    /// The conversations that notify them during a pause and outside their working hours too.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub any_hour: Vec<ChosenConversation>,
+    /// Whether they have forbidden others to use `notify_anyway`.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub forbids_notify_anyway: bool,
+}
+
+/// One conversation.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct ChosenConversation {
+    /// The first name of the channel.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub channel: Option<String>,
+    /// The other person of a private conversation.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub with: Option<String>,
 }
 
 /// The level of one conversation.

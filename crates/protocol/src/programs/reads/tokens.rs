@@ -1,6 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::MailLanguage;
 use crate::log::{NameKind, NameRef};
 use crate::query::{Audience, QueryFacts, QueryHandler};
 
@@ -46,6 +47,24 @@ pub struct TokenInfo {
     /// Who made it, unless an operator did.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub by: Option<String>,
+    /// The settings of a hook, as `hook_settings` takes them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub settings: Option<HookInfo>,
+}
+
+/// The settings of a hook.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct HookInfo {
+    /// The present names of the people and handles that its alerts mention.
+    pub notify: Vec<String>,
+    /// The longest pause between two calls, in seconds, if it expects any.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub expect_every: Option<u32>,
+    /// The language of the texts that Papo writes for it.
+    pub language: MailLanguage,
+    /// Whether it has posted that its calls have stopped, and has had none since.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub silent: bool,
 }
 
 impl QueryHandler for Tokens {

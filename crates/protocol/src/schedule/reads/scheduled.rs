@@ -3,6 +3,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::FileInfo;
 use crate::log::Index;
+use crate::operation::Recurrence;
 use crate::query::{Audience, Limit, QueryFacts, QueryHandler};
 
 /// Lists the asker's scheduled messages, also those that were not sent. The signal `scheduled_changed` tells of a change.
@@ -62,6 +63,9 @@ pub struct ScheduledMessage {
     /// The `blocks` of the controls that go with it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub source: Option<String>,
+    /// When it repeats, as `repeat` takes it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub repeats: Option<Box<Recurrence>>,
 }
 
 impl QueryHandler for ListScheduled {

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use super::{add, flag, generator, number, object, of, text, text_or_null};
 use crate::{FileInfo, Operation};
 
-const OF_MESSAGES: &str = "caption files reply_to mentions mentions_all color bot expired link url";
+const OF_MESSAGES: &str = "caption files reply_to mentions mentions_all color bot quiet expired link url";
 
 /// The operations that conversations show. Each has the keys that are never absent, and those that it may have. Both
 /// lists take their schemas from [`shared_keys`], and leave out what the request describes well.
@@ -93,6 +93,7 @@ fn shared_keys() -> Value {
         "mentions_all": flag("Whether the text mentions all members."),
         "color": text("The colour of a bar beside the message, as `#rrggbb`. It is empty in an edit that removes the bar."),
         "bot": flag("Whether a program wrote it."),
+        "quiet": flag("Whether it is a reply of a hook that notifies nobody, and is never unread."),
         "expired": flag("Whether retention has erased it."),
         "link": text("Names the message for ever. Its address is that of the web app, then `#/m/`, then this."),
         "url": text("In an event: the address of the message."),

@@ -138,7 +138,8 @@ pub(crate) fn message(
 ) -> Option<PresentMessage> {
     let mut record = records::record(chat, &stored.entry)?;
     let posted = chat.cluster.context_of(&stored.entry);
-    if !posted.is_tracked && stored.mentions().is_some_and(|logged| logged.0.is_empty()) {
+    let is_quiet = record.operation.extensions().is_some_and(|extensions| extensions.quiet);
+    if !posted.is_tracked && !is_quiet && stored.mentions().is_some_and(|logged| logged.0.is_empty()) {
         find_mentions(&mut record);
     }
     let edit = stored.last_edit.as_ref().and_then(|edit| records::record(chat, edit));

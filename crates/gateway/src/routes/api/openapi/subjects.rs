@@ -17,7 +17,7 @@ pub(super) fn of(request: &str) -> Option<&'static str> {
 pub(super) const ALL: &[Subject] = &[
     Subject {
         name: "messages",
-        requests: "publish message edit delete detach react pin mention typing schedule scheduled unschedule receipt withdraw \
+        requests: "publish message edit delete detach react pin mention typing schedule scheduled unschedule repeat receipt withdraw \
             link_preview remove_preview",
         description: "A `target` or `reply_to` that is missing, deleted, unreadable or in another conversation is refused
 with `no_such_message`.
@@ -79,7 +79,8 @@ has a read marker, which is the index up to which you have read it. Times are RF
     },
     Subject {
         name: "notifications",
-        requests: "preferences notify notify_default keywords pause working_hours push subscribe unsubscribe full_preferences",
+        requests: "preferences notify notify_default keywords pause working_hours any_hour notify_anyway \
+            allow_notify_anyway push subscribe unsubscribe test_push full_preferences",
         description: "These requests choose what notifies you, when, and on which browsers.",
     },
     Subject {
@@ -118,8 +119,8 @@ after a reconnection."#,
     },
     Subject {
         name: "webhooks",
-        requests: "hook incoming_webhook",
-        description: "A webhook lets a program post to one channel, in Slack's format.",
+        requests: "hook hook_settings incoming_webhook",
+        description: "A webhook lets a program post to one channel, in the format of Slack, Alertmanager, Grafana or GitHub.",
     },
     Subject {
         name: "bots",

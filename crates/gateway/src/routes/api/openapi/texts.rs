@@ -93,18 +93,44 @@ off, or has no room, the text is posted as several messages, and is refused over
 If previews are on, the first link gets one, unless the body has `"unfurl_links": false`. A message
 with `blocks` or `attachments` gets one only with `"unfurl_links": true`.
 
-A repeated request appears twice, unless both have the same `Idempotency-Key` or `X-Gitea-Delivery`.
-Alertmanager sends neither. Papo logs no token, but the error log of a reverse proxy may have the
-path of a failed request."#;
+A repeated request without a `key` appears twice, unless both have the same `Idempotency-Key` or
+`X-Gitea-Delivery`. Papo logs no token, but the error log of a reverse proxy may have the path of a
+failed request.
+
+**One message for each key.** With a `key`, the first delivery posts a message. Each later one
+replaces its text, and is added to its thread. After the `state` `resolved`, the next state starts
+another message. A text can then have 8 KiB, and gets no preview.
+
+* Only the first message and a worse state notify. With `warning` or `firing`, they mention the
+  people and handles of `hook_settings`.
+* A delivery that says what the message says adds nothing. Nor does one with an earlier `time`, or
+  with the `Idempotency-Key` of one of the key's last 100. Without those, deliveries count in the
+  order in which they arrive.
+* A key belongs to its hook, and ends with its message. A hook keeps the 5000 keys that were
+  reported last.
+
+The body may also have the own format of one of these senders, who bring their own keys:
+
+* Alertmanager and Grafana get one message for each group of alerts. The label `severity` gives the
+  state: `info` and `none` mention nobody, `warning` is a warning, and anything else is firing. An
+  alert that joins the group notifies too. An alert that began before the group was resolved is
+  taken for a late delivery: for an hour if it was resolved itself, and otherwise for five minutes.
+* GitHub gets one message for each pull request, issue, push and release. Reviews go into the pull
+  request's thread. A failed `workflow_run` fires, except in a fork, and the next success on its
+  branch resolves it. Other events get `ok` and no message. GitHub's signature is not checked.
+
+Each delivery that gets `ok` counts as a call for `expect_every` of `hook_settings`. With that
+setting, an empty body is enough, and posts nothing."#;
 
 /// The statuses with which a hook refuses a request.
 pub(super) const HOOK_REFUSALS: &str = "The text says why it is refused.
 
 * 400: The body is beyond repair, or has too many values, no text, or a file that is no text.
+  Or it has a wrong `state` or `time`, or breaks the format of its sender.
 * 404: The token is wrong, or the channel is deleted.
 * 405: The method is not POST.
 * 410: The channel is archived.
-* 413: The body is too large, or the text needs a file that the chat does not take.
+* 413: The body is too large, or the text needs a file, and has a `key` or a chat that takes none.
 * 415: The compression cannot be read.
 * 422: The `Idempotency-Key` was used for another message.
 * 429: There are too many messages, or over five wrong tokens a second. Alertmanager gets 503

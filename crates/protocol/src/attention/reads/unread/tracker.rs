@@ -71,6 +71,7 @@ impl UnreadTracker {
         match (&record.operation, record.operation.extensions()) {
             // Only a servidor knows whether the message was imported, and so counts as read.
             (_, Some(_)) if record.may_be_imported() => Advance::Gap,
+            (_, Some(extensions)) if extensions.quiet => Advance::Unchanged,
             (_, Some(extensions)) => {
                 let mention = is_mention(extensions.reply_to, &extensions.mentions, extensions.mentions_all);
                 // A note that mentions its own author is marked as unread.

@@ -1,0 +1,2 @@
+pub(super) mod operations;
+pub(super) mod state;

@@ -1,0 +1,3 @@
+pub(crate) mod hook_key;
+pub(crate) mod hook_settings;
+pub(crate) mod report;
