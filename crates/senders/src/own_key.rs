@@ -1,6 +1,6 @@
 //! A message in Slack's format to which its sender has given a key.
 
-use jiff::Timestamp;
+use jiff::{SignedDuration, Timestamp};
 use papo_protocol::Severity;
 
 use crate::FormatError;
@@ -60,6 +60,9 @@ impl OwnKey<'_> {
 
 /// Reads RFC 3339, or seconds since 1970. A count of milliseconds is out of range.
 fn microseconds(time: &str) -> Option<i64> {
-    let parsed = time.parse().or_else(|_| Timestamp::strptime("%s%.f", time));
+    let parsed = match time.parse() {
+        Ok(seconds) => SignedDuration::try_from_secs_f64(seconds).and_then(Timestamp::from_duration),
+        Err(_) => time.parse(),
+    };
     parsed.ok().map(Timestamp::as_microsecond)
 }

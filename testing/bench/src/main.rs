@@ -21,7 +21,7 @@
 //! | `files` | uploads, compared with the disk; messages and memory meanwhile |
 //! | `checking` | what checking files and the log costs writers |
 //! | `bots` | what bots in Socket Mode cost writers |
-//! | `keywords` | what the keywords of 1000 people cost writers |
+//! | `keywords`, `alerts` | what the keywords of 1000 people, and a storm of alerts, cost writers |
 //! | `company` | the busiest minutes of 10,000 people, and the loss of a gateway |
 //! | `growth` | what each request costs in a team, and in one of ten times its size |
 //! | `outage` | what clients notice when a process is killed |
@@ -30,6 +30,7 @@
 //! Not measured: a real network, and the throughput of more than one broker.
 
 mod activity;
+mod alerts;
 mod api;
 mod archive;
 mod archiver;
@@ -169,6 +170,9 @@ fn measure(bench: &Bench) -> Result<Report, Failure> {
     }
     if all || only.only_keywords {
         report.keywords = Some(keywords::measure(bench)?);
+    }
+    if all || only.only_alerts {
+        report.alerts = Some(alerts::measure(bench)?);
     }
     if all || only.only_files {
         report.files = Some(files::measure(bench)?);

@@ -6,6 +6,7 @@ use std::fmt;
 use serde::Serialize;
 
 use crate::activity::Activity;
+use crate::alerts::Alerts;
 use crate::api::Api;
 use crate::archive::Archive;
 use crate::bots::Bots;
@@ -66,6 +67,7 @@ pub(crate) struct Report {
     pub(crate) checking: Option<Checking>,
     pub(crate) log_check: Option<Checking>,
     pub(crate) keywords: Option<Keywords>,
+    pub(crate) alerts: Option<Alerts>,
     pub(crate) storage: Option<Storage>,
     pub(crate) starts: Option<Starts>,
     pub(crate) search: Vec<Search>,
@@ -178,6 +180,7 @@ impl fmt::Display for Report {
         }
         self.checking.iter().chain(&self.log_check).try_for_each(|checking| write!(f, "{checking}"))?;
         self.keywords.iter().try_for_each(|keywords| write!(f, "{keywords}"))?;
+        self.alerts.iter().try_for_each(|alerts| write!(f, "{alerts}"))?;
         per_service(f, "memory", "MiB", self.memory.as_ref())?;
         per_service(f, "idle", "% of a core", self.idle.as_ref())?;
         self.company.iter().try_for_each(|company| write!(f, "\n{company}"))?;

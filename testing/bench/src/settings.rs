@@ -115,6 +115,9 @@ pub(crate) struct Parts {
     /// Measure only what the keywords of a tenth of the --accounts cost the most --clients
     #[arg(long)]
     pub(crate) only_keywords: bool,
+    /// Measure only what 100 alerts a second cost the most --clients
+    #[arg(long)]
+    pub(crate) only_alerts: bool,
     /// Measure only uploads: their rate, their effect on messages, and the memory that they take
     #[arg(long)]
     pub(crate) only_files: bool,

@@ -805,6 +805,7 @@ fn with_incident(first: Index) -> Vec<(Option<Name>, RequestId, Payload)> {
         ("vigia", read("publish", history).into()),
         ("vigia", read("report", json!({"hook": hook, "state": state})).into()),
         ("vigia", Payload::Restore(key)),
+        ("bia", read("join", json!({"channel": "Plantão"})).into()),
         ("bia", read("hook_settings", json!({"id": hook, "notify": ["bia"], "expect_every": 300})).into()),
         ("bia", operation("subscribe", "", "", "").into()),
         ("bia", operation("test_push", "", "", "").into()),

@@ -6,16 +6,19 @@ INTEROP_ELECTION must hold a command that kills the coordinator, and PAPO_KEYS t
 """
 
 import contextlib
+import functools
 import json
 import os
 import re
 import secrets
+import signal
 import subprocess
 import sys
 import tempfile
 import threading
 import time
 import urllib.request
+from datetime import datetime, timezone
 from pathlib import Path
 
 import apprise
@@ -55,6 +58,7 @@ class Chat:
         self.headers = {"Authorization": f"Bearer {login['session']}"}
         self.call("channel", channel=self.channel)
         self.token = self.call("hook", channel=self.channel, name=self.channel)["token"]
+        self.hook = f"http://{gateway}/hooks/{self.token}"
 
     def call(self, service, **data):
         url, headers = f"http://{self.gateway}/api/v1/{service}", {**self.headers, "Idempotency-Key": secrets.token_hex(8)}
@@ -70,11 +74,11 @@ class Chat:
 
 
 @contextlib.contextmanager
-def alertmanager(hook):
-    """Runs Alertmanager with its default templates and a group for each alert, and yields its address."""
+def alertmanager(receiver, group_interval):
+    """Runs Alertmanager with its default templates and a group for each alert's name, and yields its address."""
     settings = {
-        "route": {"receiver": "papo", "group_by": ["alertname"], "group_wait": "0s", "group_interval": "1h"},
-        "receivers": [{"name": "papo", "slack_configs": [{"api_url": hook, "channel": "#ignored"}]}],
+        "route": {"receiver": "papo", "group_by": ["alertname"], "group_wait": "0s", "group_interval": group_interval},
+        "receivers": [{"name": "papo", **receiver}],
     }
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
@@ -101,8 +105,27 @@ def total(address, metric):
     return sum(float(line.split()[-1]) for line in lines if line.startswith(f'alertmanager_{metric}{{integration="slack"'))
 
 
+def kill_coordinator():
+    until("the coordinator is killed", lambda: subprocess.call(os.environ["INTEROP_ELECTION"], shell=True) == 0)
+
+
+def kill_gateway():
+    """Kills the gateway of this chat, which `papo local` starts again. It is the process that writes that log."""
+    log = Path(os.environ["PAPO_KEYS"]).parents[1] / "logs" / "gateway.log"
+
+    def kill():
+        for process in Path("/proc").glob("[0-9]*"):
+            with contextlib.suppress(OSError):
+                if (process / "fd" / "2").readlink() == log:
+                    os.kill(int(process.name), signal.SIGKILL)
+                    return True
+        return False
+
+    until("the gateway is killed", kill)
+
+
 def alerts_outlive_the_coordinator(checks, chat):
-    with alertmanager(f"http://{chat.gateway}/hooks/{chat.token}") as address:
+    with alertmanager({"slack_configs": [{"api_url": chat.hook, "channel": "#ignored"}]}, "1h") as address:
 
         def fire(numbers):
             labels = [{"alertname": f"Disk_{number}_Full", "instance": "db.example.org:9100"} for number in numbers]
@@ -117,7 +140,7 @@ def alerts_outlive_the_coordinator(checks, chat):
         until("the first alert arrives", chat.posted)
         killed, firing = threading.Event(), threading.Thread(target=keep_firing)
         firing.start()
-        until("the coordinator is killed", lambda: subprocess.call(os.environ["INTEROP_ELECTION"], shell=True) == 0)
+        kill_coordinator()
         fire(range(ALERTS // 2, ALERTS))
         killed.set()
         firing.join()
@@ -138,6 +161,85 @@ def alerts_outlive_the_coordinator(checks, chat):
     checks.that("every alert is red", all(message.get("color") == "#d00000" for message in messages), messages)
 
 
+def each_group_has_one_message(checks, chat):
+    """Each group fires, gets a second alert, and loses one or both. The coordinator and the gateway die in the middle of each step."""
+    chat, starts = Chat(chat.gateway), {}
+    chat.call("join", channel=chat.channel)
+    lasting = range(0, ALERTS, 4)
+
+    def states():
+        """Returns the colour and the first line of each message, sorted."""
+        return sorted((message["color"], message["message"].splitlines()[0]) for message in chat.posted())
+
+    def step(alerts, has_ended, expected):
+        now = datetime.now(timezone.utc).isoformat()
+        bodies = [
+            {
+                "labels": {"alertname": f"Disk{number}", "instance": instance},
+                "startsAt": starts.setdefault((number, instance), now),
+                **({"endsAt": now} if has_ended else {}),
+            }
+            for number, instance in alerts
+        ]
+        before = states()
+        fetch(f"{address}/api/v2/alerts", bodies[: len(bodies) // 2])
+        until("the step has begun", lambda: states() != before)
+        fetch(f"{address}/api/v2/alerts", bodies[len(bodies) // 2 :])
+        kill_coordinator()
+        kill_gateway()
+        expected = sorted(map(expected, range(ALERTS)))
+        with contextlib.suppress(TimeoutError):
+            until("all groups are shown", lambda: states() == expected)
+        found = states()
+        checks.that("each group has one message, in its true state", found == expected, (len(found), set(found) ^ set(expected)))
+
+    def firing(number, count=""):
+        return "#d92d20", f"**Firing: Disk{number}** · critical{count}"
+
+    def last_state(number):
+        return firing(number) if number in lasting else ("#2eb886", f"**Resolved: Disk{number}** · 2 alerts")
+
+    with alertmanager({"webhook_configs": [{"url": chat.hook}]}, "1s") as address:
+        groups = range(ALERTS)
+        step([(number, "a") for number in groups], False, firing)
+        step([(number, "b") for number in groups], False, lambda number: firing(number, " · 2 alerts"))
+        step([(number, it) for number in groups for it in ("a" if number in lasting else "ab")], True, last_state)
+    replies = {message["replies"] for message in chat.posted()}
+    checks.that("each thread has its two changes", replies == {2}, replies)
+
+
+def gets_a_message(event, payload):
+    """What the manual says of GitHub's events."""
+    action = payload.get("action")
+    if event in ("issues", "pull_request"):
+        is_renamed = action == "edited" and "title" in payload.get("changes", {})
+        return is_renamed or action in ("opened", "reopened", "closed", "ready_for_review", "converted_to_draft")
+    if event == "workflow_run":
+        return action == "completed" and payload["workflow_run"]["conclusion"] == "failure"
+    return (event, action) in (("push", None), ("release", "published"), ("pull_request_review", "submitted"))
+
+
+def githubs_examples_get_right_answers(checks, chat):
+    chat, wrong, count = Chat(chat.gateway), [], 0
+    package = Path(__file__).parents[1] / "javascript/node_modules/@octokit/webhooks-examples"
+    for event in json.loads((package / "api.github.com/index.json").read_text()):
+        for number, payload in enumerate(event["examples"]):
+            address = chat.hook
+            if gets_a_message(event["name"], payload):
+                # Many examples are about the same pull request, and a key belongs to one hook.
+                hook = chat.call("hook", channel=chat.channel, name=f"github-{count}")
+                address, count = f"http://{chat.gateway}/hooks/{hook['token']}", count + 1
+            deliver = functools.partial(fetch, address, payload, {"X-GitHub-Event": event["name"]})
+            if [until(f"{event['name']} {number} is answered", deliver) for _ in range(2)] != ["ok", "ok"]:
+                wrong.append((event["name"], number))
+    checks.that("every example gets `ok`, also when it is delivered again", not wrong, wrong)
+    posted = chat.posted()
+    authors = sorted(message["user"] for message in posted)
+    checks.that(f"exactly {count} of them get one message", authors == sorted(f"github-{it}" for it in range(count)), authors)
+    calling = [message for message in posted if message["replies"] or message.get("mentions") or message.get("mentions_all")]
+    checks.that("none has a reply, or mentions anybody", not calling, calling)
+
+
 def apprise_posts(checks, chat):
     sender = apprise.Apprise(f"mmost://{chat.gateway}/{chat.token}?rto={PATIENCE_S}")
     body = "**3** volumes, *no* errors: [relatório](https://backup.example.org/9)"
@@ -155,7 +257,14 @@ def no_log_has_the_token(checks, chat):
 def main():
     host, broker_port = sys.argv[1:3]
     chat, checks = Chat(f"{host}:{int(broker_port) + 2}"), Checks()
-    for part in (alerts_outlive_the_coordinator, apprise_posts, no_log_has_the_token):
+    parts = (
+        alerts_outlive_the_coordinator,
+        each_group_has_one_message,
+        githubs_examples_get_right_answers,
+        apprise_posts,
+        no_log_has_the_token,
+    )
+    for part in parts:
         checks.part(part.__name__, part, chat)
     sys.exit(1 if checks.failed else 0)
 

@@ -89,9 +89,9 @@ pub(super) fn is_silence_current(chat: &ChatState, hook: u64, state: &ReportedSt
 fn calls_have_stopped(id: u64, hook: &Hook, seconds: u32) -> ReportFields {
     let pause = span(seconds);
     let texts = [
-        format!("🔴 **No calls** · This webhook expects a call every {pause}, and the last one is overdue."),
+        format!("**No calls** · This webhook expects a call every {pause}, and the last one is overdue."),
         format!(
-            "🔴 **Sem chamadas** · Este webhook espera uma chamada a cada {pause}, e a última está atrasada."
+            "**Sem chamadas** · Este webhook espera uma chamada a cada {pause}, e a última está atrasada."
         ),
     ];
     let state =
@@ -106,14 +106,8 @@ fn calls_have_stopped(id: u64, hook: &Hook, seconds: u32) -> ReportFields {
 
 fn calls_are_back(id: u64) -> ReportFields {
     let texts = [
-        (
-            "✅ **Resolved** · The calls to this webhook had stopped.",
-            "✅ The calls to this webhook are back.",
-        ),
-        (
-            "✅ **Resolvido** · As chamadas a este webhook tinham parado.",
-            "✅ As chamadas a este webhook voltaram.",
-        ),
+        ("**Resolved** · The calls to this webhook had stopped.", "The calls to this webhook are back."),
+        ("**Resolvido** · As chamadas a este webhook tinham parado.", "As chamadas a este webhook voltaram."),
     ];
     let state = ReportedState { severity: Severity::Resolved, ..ReportedState::default() };
     report(

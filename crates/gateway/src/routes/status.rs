@@ -17,6 +17,7 @@ pub(super) fn of(reason: Reason) -> StatusCode {
             | Refusal::BadEmojiPicture
             | Refusal::WeakPassword
             | Refusal::TimeHasPassed
+            | Refusal::CannotRepeat
             | Refusal::AmbiguousControl
             | Refusal::TitleRequired
             | Refusal::InvalidValues,
@@ -43,6 +44,7 @@ pub(super) fn of(reason: Reason) -> StatusCode {
             | Refusal::ReadOnlyToken
             | Refusal::BadMailLink
             | Refusal::BotCannotRead
+            | Refusal::NotifyAnywayForbidden
             | Refusal::NotABot,
         ) => StatusCode::FORBIDDEN,
         Reason::UnknownService => StatusCode::NOT_FOUND,

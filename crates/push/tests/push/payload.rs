@@ -60,3 +60,13 @@ fn the_longest_names_and_texts_fit_and_are_cut_between_letters() {
     }
     assert_eq!(payload(&notification("oi"), &"p".repeat(MAX_PAYLOAD), "en"), None);
 }
+
+#[test]
+fn a_push_after_the_session_names_neither_author_nor_conversation() {
+    let shown = shown(&Notification { route: Route::SignIn, ..notification("segredo") });
+    assert_eq!(
+        [&shown["title"], &shown["body"], &shown["tag"]],
+        ["Papo", "Entre para ler uma nova mensagem.", "#/"]
+    );
+    assert!(!["Zé", "segredo", "/t/12"].iter().any(|part| shown.to_string().contains(part)), "{shown}");
+}

@@ -4,6 +4,7 @@ mod alerts;
 mod formats;
 mod fuzz;
 mod github;
+mod own_key;
 
 use papo_markup::Node;
 use papo_senders::{Notice, Reading};

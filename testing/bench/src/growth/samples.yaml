@@ -161,6 +161,10 @@ samples:
     with: {target: $sent}
   - {ask: schedule, by: $someone_session, with: {at: "2100-01-04T09:00:00Z"}}
   - {ask: unschedule, with: {target: $scheduled}}
+  - {ask: repeat, with: {target: $scheduled, rule: {weekdays: [1], time: "09:00", time_zone: UTC}}}
+  - ask: notify_anyway
+    before: [{ask: message, with: {dst: $someone}, keep: {sent: /index}}]
+    with: {target: $sent}
   - {ask: group, with: {users: [$writer, $someone]}}
   - ask: add_preview
     before: [{ask: publish, with: {message: "https://example.org/$n"}, keep: {sent: /index}}]
@@ -205,16 +209,21 @@ samples:
   - {ask: working_hours, with: {time_zone: UTC, days: [1], start: "09:00", end: "18:00"}}
   - {ask: time_zone, with: {time_zone: UTC}}
   - {ask: keywords, with: {keywords: [palavra$n]}}
+  - {ask: allow_notify_anyway, with: {allowed: true}}
   - ask: subscribe
     by: $someone_session
     # The browser's keys are those in the example of RFC 8291.
-    with:
+    with: &browser
       endpoint: http://$outside/$n
       p256dh: BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4
       auth: BTBZMqHH6r4Tts7J_aSIgg
       language: en
       page: http://localhost/
-    undo: {ask: unsubscribe, by: $someone_session, with: {endpoint: "http://$outside/$n"}}
+    undo: &unsubscribe {ask: unsubscribe, by: $someone_session, with: {endpoint: "http://$outside/$n"}}
+  - ask: test_push
+    by: $someone_session
+    before: [{ask: subscribe, by: $someone_session, with: *browser}]
+    undo: *unsubscribe
   - {ask: unsubscribe, with: {endpoint: "http://$outside/$n"}}
 
   # Logging in.
@@ -381,6 +390,9 @@ samples:
 
   # The gateway's other routes.
   - {ask: POST /hooks/$hook, with: {text: olá $n}}
+  - {ask: POST /hooks/$hook, case: a change of an alert, with: {key: disco, state: firing, text: olá $n}}
+  - {ask: report, skip: "only a webhook's address sends it"}
+  - {ask: hook_settings, with: {id: $token_id}}
   - {ask: GET /api/v1/files/$sent_file}
   - {ask: GET /api/v1/own_data, case: of a quiet person, by: $someone_session, rounds: 1}
   - {ask: POST /api/v1/messages, with: *everybody}

@@ -270,3 +270,90 @@ fn each_refusal_names_its_cause() {
         chat.assert_secret(&token);
     }
 }
+
+/// A delivery of Alertmanager about one alert, which has ended if there is an `end`.
+fn alert(start: &str, end: Option<&str>) -> String {
+    let status = if end.is_some() { "resolved" } else { "firing" };
+    let labels = json!({ "alertname": "DiskFull" });
+    let alert = json!({
+        "status": status, "labels": labels, "annotations": { "summary": "ask @ana or @channel" }, "fingerprint": "1",
+        "startsAt": format!("2027-01-04T{start}:00Z"), "endsAt": end.map_or("0001-01-01T00:00:00Z".to_owned(), |end| format!("2027-01-04T{end}:00Z")),
+    });
+    json!({ "groupKey": "{}:{}", "receiver": "papo", "status": status, "groupLabels": labels, "alerts": [alert] }).to_string()
+}
+
+#[test]
+fn an_alert_has_one_message_however_its_deliveries_race() {
+    let mut chat = Chat::start(&[]);
+    let (token, _) = chat.hook();
+    let (firing, resolved) = (alert("09:00", None), alert("09:00", Some("09:05")));
+    for bodies in [[&firing; 8], [&resolved, &firing].repeat(4).try_into().expect("there are eight")] {
+        let port = chat.gateway.port();
+        let post = |body: &str| send(port, &format!("POST /hooks/{token}"), "", body.as_bytes());
+        std::thread::scope(|scope| {
+            for body in bodies {
+                scope.spawn(|| until("it gets `ok`", PATIENCE, || (post(body).status == 200).then_some(())));
+            }
+        });
+    }
+    chat.deliver(&token, "", &alert("09:10", None));
+    let messages = chat.messages();
+    let shown =
+        messages.iter().map(|it| json!([it["color"], it["replies"], it["mentions"], it["mentions_all"]]));
+    assert_eq!(
+        Vec::from_iter(shown),
+        [json!(["#2eb886", 1, null, null]), json!(["#d92d20", 0, null, null])],
+        "{messages:#?}"
+    );
+}
+
+#[test]
+fn any_sender_can_use_a_key_and_learns_what_is_wrong_with_it() {
+    let mut chat = Chat::start(&[]);
+    let (token, id) = chat.hook();
+    chat.messages();
+    chat.ask("hook_settings", json!({ "id": id, "notify": ["ana"] }));
+    let started = r#"{"key": "backup", "text": "Started"}"#;
+    chat.deliver(&token, "idempotency-key: 1\r\n", started);
+    chat.deliver(&token, "", "key=backup&state=firing&text=Failed");
+    chat.deliver(&token, "idempotency-key: 1\r\n", started);
+    chat.deliver(&token, "x-github-event: star\r\n", r#"{"action": "created"}"#);
+    let [message] = &chat.messages()[..] else { panic!("a key has one message") };
+    assert_eq!(message["message"], "Failed");
+    let calls = chat.ask("activity", json!({}))["messages"].take();
+    assert_eq!((&calls[0]["message"], &calls[1]), (&json!("Failed\n\n@ana"), &Value::Null));
+
+    let long = json!({ "key": "backup", "text": build_log(1000) }).to_string();
+    assert_refused(&chat.post(&token, "", &long), 413, "8 KiB");
+    assert_refused(
+        &chat.post(&token, "", r#"{"key": "backup", "state": "red", "text": "x"}"#),
+        400,
+        "`state`",
+    );
+    assert_refused(&chat.post(&token, "", r#"{"groupKey": "g", "alerts": []}"#), 400, "");
+    chat.ask("archive", json!({ "channel": "alerts" }));
+    assert_refused(&chat.post(&token, "", &alert("09:00", None)), 410, "archived");
+    chat.assert_secret(&token);
+}
+
+#[test]
+fn a_new_coordinator_posts_that_the_calls_have_stopped_and_that_they_are_back() {
+    let mut chat = Chat::start(&[]);
+    let (token, id) = chat.hook();
+    assert_refused(&chat.post(&token, "", ""), 400, "no text");
+    chat.ask("hook_settings", json!({ "id": id, "expect_every": 1 }));
+    let coordinator = chat.cluster.coordinator();
+    chat.cluster.process(&coordinator).kill9();
+    let wait_for = |chat: &mut Chat, words: &[&str]| {
+        until("the hook has posted", 2 * PATIENCE, || {
+            let messages = chat.messages();
+            let has = |(message, word): (&Value, &&str)| {
+                message["message"].as_str().is_some_and(|text| text.contains(word))
+            };
+            (messages.len() >= words.len() && messages.iter().zip(words).all(has)).then_some(())
+        });
+    };
+    wait_for(&mut chat, &["No calls"]);
+    chat.deliver(&token, "", "");
+    wait_for(&mut chat, &["Resolved", "are back"]);
+}

@@ -1,5 +1,7 @@
 //! Who gets a push, and when.
 
+mod on_call;
+
 use std::time::Duration;
 
 use papo_chat::{DueReminder, Notification, Notifier, NotifierStep, Route, attention, preferences};

@@ -61,11 +61,13 @@ fn fields(token: &str, notice: &Notice) -> ReportFields {
         (hashes, count)
     };
     let ((firing, firing_count), (over, _)) = (sample(false), sample(true));
+    // A review changes only the thread of its pull request.
+    let papo_senders::Wording { message, history } = &notice.english;
     let state = ReportedState {
         key: hash(&notice.key).max(ReportedState::SILENCE + 1),
         severity: notice.severity,
         order: notice.time.map(|time| (time, notice.step)),
-        digest: hash(&format!("{:?} {:?} {}", notice.severity, notice.color, notice.english.message)),
+        digest: hash(&format!("{:?} {:?} {message} {history}", notice.severity, notice.color)),
         firing_count: firing_count.try_into().unwrap_or(u32::MAX),
         firing,
         over,

@@ -178,3 +178,80 @@ fn a_backup_has_no_supplement_before_the_upgrade_is_finished() {
     chat.append(None, false, None, Payload::RaiseClusterVersion(6)).expect("it is never refused");
     assert!(has_one(&mut chat));
 }
+
+#[test]
+fn a_restored_hook_goes_on_with_its_keys_and_settings() {
+    use papo_protocol::operation::{ReportFields, Wording};
+    use papo_protocol::{ReportedState, Severity};
+
+    let mut chat = team();
+    chat.must("ana", "channel", json!({"channel": "alertas"}));
+    chat.must("ana", "join", json!({"channel": "alertas"}));
+    chat.must("ana", "hook", json!({"channel": "alertas", "name": "vigia"}));
+    let settings = |chat: &mut MemoryChat| {
+        chat.ask("ana", "tokens", json!({"channel": "alertas"})).expect("she owns it")["tokens"][0].take()
+    };
+    let hook = settings(&mut chat)["id"].as_u64().expect("an id");
+    chat.must("ana", "handle", json!({"channel": "alertas", "handle": "plantao"}));
+    chat.must("ana", "hook_settings", json!({"id": hook, "notify": ["ana", "plantao"], "expect_every": 300}));
+    chat.must("ana", "handle", json!({"channel": "alertas", "handle": "sobreaviso"}));
+    let deliver = |chat: &mut MemoryChat, key, time, severity, text: &str| {
+        let state = ReportedState {
+            key,
+            severity,
+            order: Some((time, 0)),
+            digest: time as u64,
+            ..ReportedState::default()
+        };
+        let english = Some(Wording { message: text.into(), history: text.into() });
+        chat.time = chat.time.plus(Duration::from_secs(1));
+        chat.report("vigia", ReportFields { hook, state: Some(state), english, ..ReportFields::default() })
+            .expect("it is accepted");
+    };
+    deliver(&mut chat, 1, 10, Severity::Info, "disk down");
+    deliver(&mut chat, 2, 10, Severity::Info, "network down");
+    deliver(&mut chat, 1, 20, Severity::Resolved, "disk up");
+    for mut restored in restored_twice(&mut chat) {
+        assert_eq!(
+            settings(&mut restored)["settings"],
+            json!({"notify": ["ana", "sobreaviso"], "expect_every": 300, "language": "en"})
+        );
+        deliver(&mut restored, 1, 10, Severity::Info, "disk down");
+        deliver(&mut restored, 2, 20, Severity::Resolved, "network up");
+        let page = restored.ask("ana", "messages", json!({"channel": "alertas"})).expect("she may read it");
+        let texts =
+            page["messages"].as_array().expect("a list").iter().filter_map(|it| it["message"].as_str());
+        assert_eq!(Vec::from_iter(texts), ["disk up", "network up"]);
+    }
+}
+
+#[test]
+fn a_restore_keeps_what_repeats_with_its_next_time() {
+    let mut chat = team();
+    let rule = json!({"weekdays": [1], "time": "09:00", "time_zone": "UTC"});
+    let first = chat.must("ana", "schedule", json!({"dst": "ana", "message": "rascunho", "now": true}));
+    chat.must("ana", "repeat", json!({"target": first, "rule": rule}));
+    chat.must(
+        "ana",
+        "schedule",
+        json!({"dst": "ana", "message": "troca de turno", "now": true, "target": first}),
+    );
+    let (target, now) = (chat.send_due_message(), papo_protocol::clock::timestamp::format(chat.time));
+    chat.must("ana", "save", json!({"target": target, "remind_at": now}));
+    chat.must("ana", "repeat", json!({"target": target, "rule": rule}));
+    chat.remind();
+    chat.log_next_times();
+    let next = |chat: &mut MemoryChat| {
+        [("scheduled", "at"), ("saved", "remind_at")].map(|(service, time)| {
+            let listed = chat.ask("ana", service, json!({})).expect("she may ask")["messages"][0].take();
+            json!([listed[time], listed["repeats"]["weekdays"], listed["repeats"]["time_zone"]])
+        })
+    };
+    let expected = next(&mut chat);
+    assert!(
+        expected.iter().all(|it| it[0].as_str().is_some_and(|at| at.contains("T09:00")) && it[2] == "UTC")
+    );
+    for mut restored in restored_twice(&mut chat) {
+        assert_eq!(next(&mut restored), expected);
+    }
+}
