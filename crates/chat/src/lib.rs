@@ -20,12 +20,12 @@
 //! | `timekeeping` | what the log knows of the wall clocks |
 //! | `accounts` | who exists: names, roles, profiles, the directory |
 //! | `channels` | channels and groups, members, guests, permissions, topics |
-//! | `handles` | names such as `@designers`, which mention the members of a channel |
 //! | `programs` | bots, hooks and tokens |
 //! | `credentials` | passwords, identities, second factors, sessions and devices |
 //! | `matching` | which account belongs to a person whom another system describes |
 //! | `outbox` | the mails that wait to be sent |
 //! | `invitations` | who may come in |
+//! | `handles` | names such as `@designers`, which mention the members of a channel |
 //! | `files` | uploads, profile pictures, custom emoji |
 //! | `records` | entries as users see them, with names instead of ids |
 //! | `preferences` | what each person has chosen |

@@ -132,6 +132,7 @@ impl Group {
             step: u32::try_from(changes).unwrap_or(u32::MAX).saturating_add(self.truncated_alerts),
             parts: self.alerts.iter().map(Alert::part).collect(),
             only_updates: false,
+            opens_thread: severity != Severity::Resolved,
             color: color_of(severity),
             english: alert_text::wording(self, silence_url, Language::English),
             portuguese: alert_text::wording(self, silence_url, Language::Portuguese),

@@ -20,6 +20,8 @@ pub struct Notice {
     pub parts: Vec<Part>,
     /// Whether the notice never starts a message.
     pub only_updates: bool,
+    /// Whether the thread of a message that it starts gets its history too, because the next notice replaces all that it says.
+    pub opens_thread: bool,
     /// The red, green and blue of the message's bar.
     pub color: [u8; 3],
     /// The texts in English.

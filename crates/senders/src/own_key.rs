@@ -51,6 +51,7 @@ impl OwnKey<'_> {
             step: u32::from(severity == Severity::Resolved),
             parts: vec![Part { id: event, is_over: true }],
             only_updates: false,
+            opens_thread: severity != Severity::Resolved,
             color: self.color.unwrap_or(color_of(severity)),
             english: wording.clone(),
             portuguese: wording,

@@ -33,7 +33,7 @@ pub(crate) struct Alerts {
     ratio: Spread,
 }
 
-/// Each group fires, gets a second alert, and is resolved. So two of three deliveries change a message.
+/// Each group fires, gets a second alert, and is resolved. So each delivery writes two entries, and two of three erase a text.
 struct Storm {
     port: u16,
     path: String,

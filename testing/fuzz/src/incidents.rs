@@ -101,6 +101,7 @@ fn with_hook(chat: &mut MemoryChat, service: &str, user: &str, random: &mut fast
         key: random.u64(1..3),
         severity: severities[random.usize(..severities.len())],
         digest: random.u64(..1 << 52),
+        opens_thread: random.bool(),
         ..ReportedState::default()
     };
     let [message, history] = [(); 2].map(|()| format!("texto {}", random.u32(1 << 16..)).into());

@@ -205,7 +205,7 @@ def each_group_has_one_message(checks, chat):
         step([(number, "b") for number in groups], False, lambda number: firing(number, " · 2 alerts"))
         step([(number, it) for number in groups for it in ("a" if number in lasting else "ab")], True, last_state)
     replies = {message["replies"] for message in chat.posted()}
-    checks.that("each thread has its two changes", replies == {2}, replies)
+    checks.that("each thread has its three states", replies == {3}, replies)
 
 
 def gets_a_message(event, payload):
@@ -236,8 +236,8 @@ def githubs_examples_get_right_answers(checks, chat):
     posted = chat.posted()
     authors = sorted(message["user"] for message in posted)
     checks.that(f"exactly {count} of them get one message", authors == sorted(f"github-{it}" for it in range(count)), authors)
-    calling = [message for message in posted if message["replies"] or message.get("mentions") or message.get("mentions_all")]
-    checks.that("none has a reply, or mentions anybody", not calling, calling)
+    calling = [message for message in posted if message.get("mentions") or message.get("mentions_all")]
+    checks.that("none mentions anybody", not calling, calling)
 
 
 def apprise_posts(checks, chat):

@@ -71,7 +71,7 @@ pub(crate) fn team() -> (MemoryChat, Value) {
         "channel": "geral", "user": "eva", "bot": "robo", "new": "nova", "text": "oi", "query": "oi", "target": target, "file": file,
         "link": chat.record(target).unwrap().link(), "hook": hook["id"], "token_of_hook": hook["token"],
         "mention": chat.must("mara", "publish", json!({"channel": "geral", "message": "@eva"})),
-        "private": chat.must("mara", "message", json!({"dst": "eva", "message": "socorro"})),
+        "private": chat.must("mara", "message", json!({"dst": "ana", "message": "socorro"})),
         "notice": chat.must("olga", "publish", json!({"channel": "avisos", "message": "feriado"})),
         "upload": ask(chat, "mara", "upload", json!({"name": "b.gif", "size": 3})).unwrap()["file"],
         "invitation": chat.ask("ana", "invitations", json!({})).unwrap()["invitations"][0]["id"],

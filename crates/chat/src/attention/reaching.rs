@@ -15,6 +15,8 @@ use crate::{ChatState, channels, preferences};
 const PERIOD: Duration = Duration::from_hours(24);
 /// The most people that a reply lists.
 const MAX_SILENCED: usize = 10;
+/// A handle that calls so many people is like a mention of everybody.
+const CROWD: usize = 50;
 
 /// The uses of `notify_anyway` that still count.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -106,7 +108,11 @@ fn mentioned(chat: &ChatState, author: Index, mentions: &Mentions, channel: Inde
         match chat.handles.channel_of_handle(id) {
             None => people.push(id),
             Some(team) if chat.channels.may_read(Some(author), team) => {
-                people.extend(chat.channels.memberships.common_members(team, channel));
+                let members: Vec<_> =
+                    chat.channels.memberships.common_members(team, channel).take(CROWD).collect();
+                if members.len() < CROWD {
+                    people.extend(members);
+                }
             }
             Some(_) => {}
         }

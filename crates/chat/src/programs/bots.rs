@@ -41,7 +41,7 @@ pub(crate) fn may_manage_token(chat: &ChatState, user: Index, token: &Token) -> 
 }
 
 /// The bots that the user manages, the oldest first.
-pub(super) fn managed_bots(chat: &ChatState, user: Index) -> Vec<Index> {
+pub(crate) fn managed_bots(chat: &ChatState, user: Index) -> Vec<Index> {
     let mut bots: Vec<_> = if chat.accounts.administers(user) {
         chat.accounts.bots().collect()
     } else {
@@ -63,7 +63,7 @@ pub(crate) fn managed_tokens(chat: &ChatState, user: Index) -> Vec<&Token> {
 }
 
 /// The tokens of the hooks that the user manages.
-pub(super) fn managed_hooks(chat: &ChatState, user: Index) -> Vec<&Token> {
+pub(crate) fn managed_hooks(chat: &ChatState, user: Index) -> Vec<&Token> {
     let mut hooks: Vec<_> = if chat.accounts.administers(user) {
         chat.programs.tokens_among(chat.channels.all_hook_ids())
     } else {

@@ -39,9 +39,17 @@ pub(crate) struct KeyedMessage {
     /// Its `over` also has what earlier states have said.
     pub(crate) state: ReportedState,
     pub(crate) changed_at: WallTime,
-    /// Whether the message shows that state. Its thread is told first.
-    pub(crate) is_shown: bool,
+    pub(crate) lacks: Option<Lack>,
     pub(crate) reported_at: Index,
+}
+
+/// The second entry of a state, while that is not logged.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Lack {
+    /// The first reply of a new message.
+    Reply,
+    /// The edit that follows the reply about a change.
+    Edit,
 }
 
 /// All hooks, by the ids of their tokens.

@@ -5,7 +5,6 @@
 mod bots;
 pub(super) mod hooks;
 pub(super) mod operations;
-pub(super) mod reads;
 pub(super) mod tokens;
 
 use std::collections::BTreeSet;

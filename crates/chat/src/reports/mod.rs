@@ -1,8 +1,8 @@
 //! One message for each thing that a hook reports on, such as a group of alerts or a pull request.
 //!
-//! A report takes up to two entries: it starts a message, or it tells the thread and then edits the message. Each entry has the reported
-//! state among its extras, and applying it decides again whether it is the [next step](next_step). So of several deliveries at once only
-//! one takes each step, and a repeated delivery takes the step that a crash has left out.
+//! A report takes up to two entries: it starts a message and opens its thread, or it tells the thread and then edits the message. Each
+//! entry has the reported state among its extras, and applying it decides again whether it is the next step. So of several deliveries at
+//! once only one takes each step, and a repeated delivery takes the step that a crash has left out.
 //!
 //! **Keeps** nothing: the keys belong to their hooks, in `programs`.
 
@@ -18,7 +18,7 @@ use papo_protocol::{Operation, Refusal, Reported, ReportedState, Severity};
 use self::judgement::{Judgement, judge, merge};
 use crate::ChatState;
 use crate::operation::{ApplyContext, WithRule};
-use crate::programs::hooks::KeyedMessage;
+use crate::programs::hooks::{KeyedMessage, Lack};
 
 pub use self::silence::*;
 pub use self::writes::*;
@@ -47,8 +47,13 @@ fn next_step(chat: &ChatState, hook: u64, state: &ReportedState) -> Step {
     match judge(held, state, chat.time()) {
         Judgement::NewAlert => Step::Start,
         Judgement::Change { is_worse } => Step::Tell { message, is_worse },
-        _ if !held.is_shown && held.state.digest == state.digest => Step::Show { message },
-        Judgement::Unchanged | Judgement::Outdated => Step::Nothing,
+        Judgement::Unchanged | Judgement::Outdated => {
+            match held.lacks.filter(|_| held.state.digest == state.digest) {
+                Some(Lack::Reply) => Step::Tell { message, is_worse: false },
+                Some(Lack::Edit) => Step::Show { message },
+                None => Step::Nothing,
+            }
+        }
     }
 }
 
@@ -86,10 +91,14 @@ pub(crate) fn apply_reported(
     operation.rule().apply(chat, context)?;
     let held = chat.programs.hooks.keyed(*hook, state.key);
     let keyed = match (step, held) {
-        (Step::Show { .. }, Some(held)) => KeyedMessage { is_shown: true, ..held.clone() },
-        (Step::Tell { .. }, Some(held)) => KeyedMessage { is_shown: false, ..changed(held, state, context) },
+        (Step::Show { .. }, Some(held)) => KeyedMessage { lacks: None, ..held.clone() },
+        (Step::Tell { .. }, Some(held)) => {
+            let is_shown = held.state.digest == state.digest && held.lacks != Some(Lack::Edit);
+            KeyedMessage { lacks: (!is_shown).then_some(Lack::Edit), ..changed(held, state, context) }
+        }
         _ => KeyedMessage {
             mentions: operation.extensions().map_or_else(Vec::new, |it| it.mentions.ids(it.mentions_all)),
+            lacks: state.opens_thread.then_some(Lack::Reply),
             ..started(context.index, held, state, context)
         },
     };
@@ -112,7 +121,7 @@ fn started(
         mentions: Vec::new(),
         state: earlier.map_or_else(|| state.clone(), |earlier| merge(&earlier.state, state)),
         changed_at: context.time,
-        is_shown: true,
+        lacks: None,
         reported_at: context.index,
     }
 }
@@ -127,7 +136,7 @@ fn changed(held: &KeyedMessage, state: &ReportedState, context: ApplyContext) ->
 }
 
 fn keep(chat: &mut ChatState, hook: u64, keyed: KeyedMessage) {
-    if keyed.state.key == ReportedState::SILENCE && keyed.is_shown {
+    if keyed.state.key == ReportedState::SILENCE && keyed.lacks.is_none() {
         let is_silent = keyed.state.severity != Severity::Resolved;
         chat.programs.hooks.get_mut(hook).alarm = is_silent.then_some(keyed.message);
     }

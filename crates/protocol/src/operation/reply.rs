@@ -84,7 +84,8 @@ pub struct OperationReply {
     /// Names a new message for ever. Its address is that of the web app, then `#/m/`, then this.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub link: Option<String>,
-    /// Up to ten people for whom a new message is meant, but who are not notified at this hour.
+    /// Up to ten people for whom a new message is meant, but who are not notified at this hour. Those whom only `@all`, `@here` or
+    /// a handle of 50 people calls are left out.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub silenced: Vec<Silenced>,
     /// Whether the hook that has sent a report expects calls.

@@ -1,3 +1,2 @@
 pub(super) mod operations;
-pub(super) mod reads;
 pub(super) mod tokens;

@@ -35,6 +35,7 @@ pub use super::apps::reads::commands::{CommandInfo, CommandList};
 pub use super::apps::reads::interaction_details::InteractionDetails;
 pub use super::apps::reads::interaction_state::{InteractionInfo, Suggestion};
 pub use super::apps::reads::sync_stream::{StreamProgress, StreamState};
+pub use super::apps::reads::tokens::{HookInfo, TokenInfo, TokenList};
 pub use super::apps::reads::views::{ViewInfo, ViewList};
 pub use super::attention::reads::changed_lists::{ChangedList, ListChanges};
 pub use super::attention::reads::list::{CallKind, ListPage, ListedMessage};
@@ -60,7 +61,6 @@ pub use super::logins::reads::refused_logins::{RefusedLogin, RefusedLoginList};
 pub use super::mail::health::MailAttempt;
 pub use super::mail::reads::mail_status::MailStatus;
 pub use super::mail::reads::own_mail::OwnMail;
-pub use super::programs::reads::tokens::{HookInfo, TokenInfo, TokenList};
 pub use super::recovery::reads::review::{ReviewItem, ReviewPage};
 pub use super::recovery::reads::suspensions::{Suspension, SuspensionPage};
 pub use super::retention::reads::retention_policy::{ChannelAge, RetentionAges};
@@ -123,7 +123,7 @@ queries! {
     "invitations" 2 invitations::invitations::Invitations => OpenInvitations,
     "preferences" | "full_preferences" 2 preferences::preferences::Preferences => ChosenPreferences,
     "push" 2 credentials::push::PushStatus => PushInfo,
-    "tokens" 2 programs::tokens::Tokens => TokenList,
+    "tokens" 2 apps::tokens::Tokens => TokenList,
     "file" 2 files::file::DescribeFile => FileState,
     "download" 2 files::download::Download => FilePart,
     "storage" 2 files::storage::Storage => StorageInfo,

@@ -31,7 +31,7 @@ pub struct ReportedState {
     /// When it began by the sender's clock, in microseconds, and its place among the states of that moment. Without this, states count in
     /// the order in which they arrive.
     pub order: Option<(i64, u32)>,
-    /// The hash of its text and its severity.
+    /// The hash of its texts and its severity.
     pub digest: u64,
     /// How many alerts of its group fire.
     pub firing_count: u32,
@@ -41,6 +41,8 @@ pub struct ReportedState {
     pub over: Vec<u64>,
     /// Whether it starts no message, like the success of a job.
     pub only_updates: bool,
+    /// Whether the thread of a message that it starts is told of it too, because the next state replaces all that it says.
+    pub opens_thread: bool,
 }
 
 impl ReportedState {

@@ -68,6 +68,7 @@ fn event_notice(
         step: 0,
         parts: vec![Part { id: event_id, is_over: true }],
         only_updates: false,
+        opens_thread: false,
         color,
         english: wording(Language::English),
         portuguese: wording(Language::Portuguese),

@@ -63,6 +63,7 @@ pub(super) fn notice(payload: &Payload) -> Option<Notice> {
         severity,
         step: run.run_number.saturating_mul(ATTEMPTS).saturating_add(run.attempt()),
         only_updates: severity == Severity::Resolved,
+        opens_thread: true,
         ..event_notice(&key, event_id, time, color_of(severity), wording)
     })
 }

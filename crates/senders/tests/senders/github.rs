@@ -162,6 +162,8 @@ fn a_second_attempt_resolves_a_failed_run_but_a_fork_does_not() {
     assert!((passed.time, passed.step) > (failed.time, failed.step));
     payload["workflow_run"]["head_repository"]["id"] = json!(2);
     assert_ne!(read("workflow_run", &payload).key, failed.key);
+    payload["workflow_run"]["conclusion"] = json!("failure");
+    assert_eq!(read("workflow_run", &payload).severity, Severity::Info, "a stranger wakes nobody");
 }
 
 #[test]

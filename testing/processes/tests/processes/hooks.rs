@@ -302,7 +302,7 @@ fn an_alert_has_one_message_however_its_deliveries_race() {
         messages.iter().map(|it| json!([it["color"], it["replies"], it["mentions"], it["mentions_all"]]));
     assert_eq!(
         Vec::from_iter(shown),
-        [json!(["#2eb886", 1, null, null]), json!(["#d92d20", 0, null, null])],
+        [json!(["#2eb886", 2, null, null]), json!(["#d92d20", 1, null, null])],
         "{messages:#?}"
     );
 }

@@ -11,4 +11,5 @@ pub(crate) mod interaction_state;
 pub(crate) mod show_prompts;
 pub(crate) mod show_status;
 pub(crate) mod sync_stream;
+pub(crate) mod tokens;
 pub(crate) mod views;

@@ -49,6 +49,7 @@ pub(super) fn group(hook: u64, firing: &[(u64, i64)], over: &[(u64, i64)]) -> Re
         severity: if firing.is_empty() { Severity::Resolved } else { Severity::Critical },
         order: Some((time, (firing.len() + 2 * over.len()) as u32)),
         firing_count: firing.len() as u32,
+        opens_thread: !firing.is_empty(),
         firing: ids(firing),
         over: ids(over),
         ..ReportedState::default()
@@ -108,7 +109,7 @@ fn a_group_has_one_message_with_its_state_and_a_thread_with_its_changes() {
     assert_eq!(texts(&messages), ["resolved"]);
     assert_eq!(
         texts(&history(&mut chat, &messages[0])),
-        ["now firing [1, 2]", "now firing [2]", "now resolved"]
+        ["now firing [1]", "now firing [1, 2]", "now firing [2]", "now resolved"]
     );
     assert!(!is_in_log(&chat, "português"), "a repeat logs no text");
 
@@ -163,15 +164,18 @@ fn an_alert_that_really_fires_is_shown_although_it_began_earlier() {
 fn of_two_servidores_one_takes_each_step_and_a_repeat_takes_the_one_that_a_crash_left_out() {
     let (mut chat, hook) = team_with_hook();
     let [first, worse, ..] = &life_of_a_group(hook)[..] else { unreachable!() };
-    for report in [first, worse] {
+    for (report, before, after) in
+        [(first, ("firing [1]", 0), ("firing [1]", 1)), (worse, ("firing [1]", 2), ("firing [1, 2]", 2))]
+    {
         let write = reports::next_write(&chat.state, report).expect("it is news");
         chat.log_for_report(write.clone()).expect("it is the first");
         assert_eq!(chat.log_for_report(write), Err(Refusal::ReportOvertaken));
+        for (text, replies) in [before, after, after] {
+            let messages = shown(&mut chat);
+            assert_eq!((texts(&messages), history(&mut chat, &messages[0]).len()), (vec![text], replies));
+            deliver(&mut chat, report.clone());
+        }
     }
-    assert_eq!(texts(&shown(&mut chat)), ["firing [1]"]);
-    deliver(&mut chat, worse.clone());
-    let messages = shown(&mut chat);
-    assert_eq!((texts(&messages), history(&mut chat, &messages[0]).len()), (vec!["firing [1, 2]"], 1));
 
     // A servidor that lags behind has taken this for a repeat.
     let news = ReportFields { english: None, portuguese: None, ..group(hook, &[], &[(1, 30), (2, 30)]) };

@@ -72,6 +72,7 @@ fn fields(token: &str, notice: &Notice) -> ReportFields {
         firing,
         over,
         only_updates: notice.only_updates,
+        opens_thread: notice.opens_thread,
     };
     let wording = |texts: &papo_senders::Wording| Wording {
         message: texts.message.as_str().into(),

@@ -137,7 +137,7 @@ impl Facts {
         for chosen in items(&preferences["conversations"]) {
             self.set(subject, &format!("level {}", place(chosen)), chosen["level"].clone());
         }
-        for chosen in items(&preferences["any_hour"]) {
+        for chosen in preferences["any_hour"].as_array().into_iter().flatten() {
             self.set(subject, &format!("any_hour {}", place(chosen)), json!(true));
         }
         for section in items(&sidebar["sections"]) {

@@ -117,6 +117,16 @@ fn a_sender_sees_who_is_silenced_but_no_member_of_a_private_channel() {
 }
 
 #[test]
+fn a_handle_of_a_crowd_is_meant_for_nobody_in_particular() {
+    let [Scene { mut chat, .. }, _] = silenced_scenes();
+    chat.must("ana", "handle", json!({"channel": "geral", "handle": "equipe"}));
+    let keys = json!({"channel": "geral", "message": "oi", "mentions": ["equipe"]});
+    assert_eq!(silenced(&chat, "ana", "publish", keys.clone())[0]["user"], "bia");
+    bystanders(&mut chat, 47);
+    assert_eq!(silenced(&chat, "ana", "publish", keys), json!([]));
+}
+
+#[test]
 fn a_sender_notifies_anyway_once_a_day_unless_that_is_forbidden() {
     for mut scene in silenced_scenes() {
         let (target, unnamed) = (scene.call("geral", "fogo", &["bia"]), scene.call("geral", "oi", &[]));

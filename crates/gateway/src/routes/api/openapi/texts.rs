@@ -98,7 +98,7 @@ A repeated request without a `key` appears twice, unless both have the same `Ide
 failed request.
 
 **One message for each key.** With a `key`, the first delivery posts a message. Each later one
-replaces its text, and is added to its thread. After the `state` `resolved`, the next state starts
+replaces its text, and its thread keeps them all. After the `state` `resolved`, the next state starts
 another message. A text can then have 8 KiB, and gets no preview.
 
 * Only the first message and a worse state notify. With `warning` or `firing`, they mention the
