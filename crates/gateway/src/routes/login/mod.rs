@@ -6,6 +6,7 @@ pub(super) mod oidc;
 pub(super) mod registration;
 pub(super) mod second_factor;
 pub(super) mod sessions;
+mod sign_on_session;
 
 use axum::Router;
 use axum::middleware::from_fn;

@@ -16,12 +16,14 @@ use papo_protocol::wire::check;
 use papo_protocol::wire::limits::REQUEST_ID_BYTES;
 use papo_protocol::wire::request::{Body, Request, RequestExtras};
 use papo_protocol::{DeviceLabel, SessionClaims, check_new_password};
+use papo_service::wall_time;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use tokio::time::timeout;
 
 use super::cookie::{Cookies, OwnCookies, Proof};
 use super::greeting;
+use super::sign_on_session::SignOnSession;
 use crate::admission::visit::Visitor;
 use crate::feed::people::Person;
 use crate::routes::credentials::add_ended_tokens;
@@ -88,14 +90,21 @@ pub(super) async fn renew(
         enter(&web, &cookies).await.map(Some)
     };
     let (found, registration) = tokio::join!(find, registration(&web));
+    let mut body = json!({ "registration": registration, "reason": Reason::InvalidSession.as_str() });
     let (chat, forget) = match found? {
         None => (timeout(GLANCE, chat_id(&web)).await.ok().and_then(Result::ok), HeaderMap::new()),
         Some((own, Some(Resumed { proof, done, .. }))) => {
             return Ok(welcome(&web, visitor, &own, &proof, &done, registration));
         }
-        Some((own, None)) => (Some(own.chat.clone()), own.forget()),
+        Some((own, None)) => match expired_sign_on(&web, cookies.of(&own.chat)) {
+            // The cookie stays, because it names the session that a renewal continues.
+            Some(session) => {
+                body["sign_on"] = session;
+                (Some(own.chat), HeaderMap::new())
+            }
+            None => (Some(own.chat.clone()), own.forget()),
+        },
     };
-    let mut body = json!({ "registration": registration, "reason": Reason::InvalidSession.as_str() });
     if let Some(chat) = chat {
         body["chat"] = chat.into();
         let (passwords_off, greeting) = tokio::join!(are_passwords_off(&web), greeting::ask(&web, None));
@@ -110,6 +119,11 @@ pub(super) async fn renew(
         }
     }
     Ok((StatusCode::UNAUTHORIZED, forget, Json(body)).into_response())
+}
+
+/// Describes a session that the chat refuses, if the provider can renew it.
+fn expired_sign_on(web: &Web, proof: Option<&Proof>) -> Option<Value> {
+    SignOnSession::of(&proof?.token).filter(|_| web.oidc.is_some())?.describe_expired(wall_time())
 }
 
 /// Logs a user in with a password, or registers a new user.
@@ -370,6 +384,9 @@ fn welcome(
     // A name can pass to another person, who must not get the drafts that a browser has kept under it.
     if let Some(account) = SessionClaims::claimed_user(&proof.token) {
         body["account"] = account.into();
+    }
+    if let Some((provider, session)) = web.oidc.as_ref().zip(SignOnSession::of(&proof.token)) {
+        body["sign_on"] = session.describe(provider.session_age(), wall_time());
     }
     if let Some(url) = &web.call_url {
         body["call_url"] = url.template().into();

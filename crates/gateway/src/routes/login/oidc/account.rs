@@ -74,8 +74,8 @@ impl Admitted {
         write(web, claims.into(), name, None, None).await.map(drop).map_err(|why| explain(&why))
     }
 
-    /// Gives the address to an account that has just got its identity. If that fails, the next login does it.
-    async fn add_address(&self, web: &Web, provider: &Provider) {
+    /// Gives the address and the display name to the identity's account. If that fails, the next login does it.
+    pub(super) async fn update_account(&self, web: &Web, provider: &Provider) {
         drop(timeout(GLANCE, self.introduce(web, provider, any_name())).await);
     }
 }
@@ -91,30 +91,47 @@ pub(super) async fn enter(
     // A login that went on after a failure here would make a second account, for good.
     person.introduce(web, provider, identity.user_names().next()).await?;
     for name in identity.user_names() {
-        let login =
-            Request { author: Some(name), extras, ..Request::new(Body::Write(person.login(provider))) };
-        let done = match send(web, login).await {
-            Err(why) if why.reason == TAKEN => continue,
-            other => other.map_err(|why| explain(&why))?,
-        };
-        let (Some(chat), Some(user), Some(token)) = (done.cluster, done.user, done.session) else {
-            return Err(Cause::Unavailable.because("the servidor's answer has no session"));
-        };
-        if let Some(name) = identity.display_name().filter(|name| done.registered && name.display != user) {
+        let Some(entered) = sign_on(web, provider, &person, name, extras).await? else { continue };
+        let Proof { user, token } = &entered.proof;
+        if let Some(name) = identity.display_name().filter(|name| entered.is_new && name.display != *user) {
             let profile = SetProfile { display_name: Some(name.display.into()), display_key: None };
             if !matches!(
-                timeout(GLANCE, write(web, profile.into(), None, Some(&token), None)).await,
+                timeout(GLANCE, write(web, profile.into(), None, Some(token), None)).await,
                 Ok(Ok(_))
             ) {
                 tracing::warn!("a new account has not got its display name");
             }
         }
-        if done.registered {
-            person.add_address(web, provider).await;
+        if entered.is_new {
+            person.update_account(web, provider).await;
         }
-        return Ok(Entered { chat, proof: Proof { user, token }, is_new: done.registered });
+        return Ok(entered);
     }
     Err(Cause::Unavailable.because("every name that was tried is taken"))
+}
+
+/// Enters the identity's account, or creates one under `name`. Returns `None` if it has none, and that name is taken.
+pub(super) async fn sign_on(
+    web: &Web,
+    provider: &Provider,
+    person: &Admitted,
+    name: Name,
+    extras: RequestExtras,
+) -> Result<Option<Entered>, Failure> {
+    let login = Request { author: Some(name), extras, ..Request::new(Body::Write(person.login(provider))) };
+    let done = match send(web, login).await {
+        Err(why) if why.reason == TAKEN => return Ok(None),
+        other => other.map_err(|why| explain(&why))?,
+    };
+    let (Some(chat), Some(user), Some(token)) = (done.cluster, done.user, done.session) else {
+        return Err(Cause::Unavailable.because("the servidor's answer has no session"));
+    };
+    Ok(Some(Entered { chat, proof: Proof { user, token }, is_new: done.registered }))
+}
+
+/// Ends a session that no browser gets. Otherwise it would be listed as a device that nobody has.
+pub(super) async fn discard(web: &Web, session: &str) {
+    drop(timeout(GLANCE, write(web, Logout::default().into(), None, Some(session), None)).await);
 }
 
 /// Makes the identity another way into the account of `session`.
@@ -126,11 +143,11 @@ pub(super) async fn connect(
     code: Option<Secret>,
 ) -> Result<(), papo_client::Failure> {
     let done = write(web, person.login(provider), any_name(), Some(session), code).await?;
-    // The browser keeps its own session, so the new one would be listed as a device that nobody has.
+    // The browser keeps its own session.
     if let Some(unused) = &done.session {
-        drop(timeout(GLANCE, write(web, Logout::default().into(), None, Some(unused), None)).await);
+        discard(web, unused).await;
     }
-    person.add_address(web, provider).await;
+    person.update_account(web, provider).await;
     Ok(())
 }
 
@@ -185,7 +202,7 @@ fn any_name() -> Option<Name> {
     naming::numbered(None, "").next()
 }
 
-async fn write(
+pub(super) async fn write(
     web: &Web,
     operation: Operation,
     author: Option<Name>,

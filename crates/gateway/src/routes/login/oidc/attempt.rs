@@ -15,6 +15,7 @@ use ring::digest::{SHA256, digest};
 use serde::{Deserialize, Serialize};
 
 use super::page::Page;
+use super::renewal::Renewal;
 use crate::random::random_text;
 
 /// The beginning of a cookie's name. The state follows.
@@ -30,13 +31,15 @@ pub(super) struct Attempt {
     pub(super) page: Page,
     /// The session of the account that is being connected to the provider.
     pub(super) connects: Option<String>,
+    /// The session that is being renewed without the person's help.
+    pub(super) renews: Option<Renewal>,
     /// Whether the cookie `papo` belongs to this chat. The request that returns cannot tell.
     pub(super) has_shared_cookie: bool,
 }
 
 impl Attempt {
     pub(super) fn new(page: Page) -> Self {
-        Self { secret: random_text(), page, connects: None, has_shared_cookie: false }
+        Self { secret: random_text(), page, connects: None, renews: None, has_shared_cookie: false }
     }
 
     /// Finds the attempt that a state belongs to among a request's cookies.
@@ -48,7 +51,9 @@ impl Attempt {
     }
 
     pub(super) fn state(&self) -> String {
-        self.derive("papo oidc state")[..32].to_owned()
+        // A gateway that knows no renewals must not find one, since it would finish it as an ordinary login.
+        let purpose = if self.renews.is_some() { "papo oidc renewal state" } else { "papo oidc state" };
+        self.derive(purpose)[..32].to_owned()
     }
 
     pub(super) fn nonce(&self) -> String {

@@ -57,12 +57,20 @@ impl Failure {
     /// Logs the failure, and returns the word that the page knows it by.
     pub(super) fn report(&self) -> &'static str {
         let reason = self.cause.into();
-        let detail: String = self.detail.chars().take(LOGGED).collect();
         // Every other cause has passed the rate limit, so nobody can flood the log.
         if self.cause != Cause::RateLimited {
-            tracing::warn!(reason, detail, "single sign-on has failed");
+            tracing::warn!(reason, detail = self.logged_detail(), "single sign-on has failed");
         }
         reason
+    }
+
+    /// Logs a refused renewal, which is no fault.
+    pub(super) fn note(&self) {
+        tracing::info!(detail = self.logged_detail(), "a session was not renewed");
+    }
+
+    fn logged_detail(&self) -> String {
+        self.detail.chars().take(LOGGED).collect()
     }
 }
 

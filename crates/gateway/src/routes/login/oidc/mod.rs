@@ -14,6 +14,7 @@ mod json;
 mod keys;
 mod page;
 mod provider;
+mod renewal;
 mod settings;
 mod signature;
 mod token;
@@ -36,6 +37,7 @@ use self::attempt::Attempt;
 use self::failure::{Cause, Failure};
 use self::page::{Page, way_back};
 pub(in crate::routes) use self::provider::Provider;
+use self::renewal::Renewal;
 pub(crate) use self::settings::OidcSettings;
 use super::cookie::{Cookies, OwnCookies};
 use super::sessions;
@@ -49,6 +51,23 @@ const PATIENCE: Duration = Duration::from_secs(18);
 #[derive(Deserialize)]
 struct Connect {
     page: String,
+}
+
+/// The body of a request to renew a session.
+#[derive(Deserialize)]
+struct Renew {
+    page: String,
+    /// Whether the browser has subscribed to pushes in that session.
+    #[serde(default)]
+    subscribed: bool,
+}
+
+/// Why a browser visits the provider.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Purpose {
+    Login,
+    Connect,
+    Renew { is_subscribed: bool },
 }
 
 /// Returns the provider, if one is configured. The gateway starts whether it answers or not, and only logs which.
@@ -79,6 +98,8 @@ pub(super) fn routes() -> Router<Web> {
         .route("/oidc/provider", get(describe))
         .route("/oidc/login", get(login))
         .route("/oidc/connect", post(connect))
+        .route("/oidc/renew", post(renew))
+        .route("/oidc/probe.js", get(renewal::probe))
         .route(
             "/oidc/confirm",
             get(confirmation::show).post(confirmation::accept).delete(confirmation::cancel),
@@ -99,7 +120,7 @@ async fn login(
     headers: HeaderMap,
 ) -> Response {
     let page = Page::of_request(web.exposure, &headers, &uri, parameter(uri.query(), "page"));
-    match begin(&web, visitor, &headers, page.clone(), false).await {
+    match begin(&web, visitor, &headers, page.clone(), Purpose::Login).await {
         Ok((cookie, address)) => (cookie, Redirect::to(address.as_str())).into_response(),
         Err(failure) => Redirect::to(&way_back(page.as_ref().ok(), Some(failure.report()))).into_response(),
     }
@@ -114,10 +135,24 @@ async fn connect(
     Json(Connect { page }): Json<Connect>,
 ) -> Response {
     let page = Page::of_request(web.exposure, &headers, &uri, Some(page));
-    match begin(&web, visitor, &headers, page, true).await {
-        Ok((cookie, address)) => (cookie, Json(json!({ "address": address }))).into_response(),
-        Err(failure) => failure.into_response(),
-    }
+    begin(&web, visitor, &headers, page, Purpose::Connect).await.map(send_address).into_response()
+}
+
+/// Returns the address at which the provider renews the browser's session. If the provider is down, the page learns it without leaving.
+async fn renew(
+    State(web): State<Web>,
+    Extension(visitor): Extension<Visitor>,
+    uri: Uri,
+    headers: HeaderMap,
+    Json(Renew { page, subscribed }): Json<Renew>,
+) -> Response {
+    let page = Page::of_request(web.exposure, &headers, &uri, Some(page));
+    let purpose = Purpose::Renew { is_subscribed: subscribed };
+    begin(&web, visitor, &headers, page, purpose).await.map(send_address).into_response()
+}
+
+fn send_address((cookie, address): (HeaderMap, Url)) -> Response {
+    (cookie, Json(json!({ "address": address }))).into_response()
 }
 
 /// Returns the cookie of a new attempt, and the address at the provider.
@@ -126,7 +161,7 @@ async fn begin(
     visitor: Visitor,
     headers: &HeaderMap,
     page: Result<Page, Failure>,
-    is_connecting: bool,
+    purpose: Purpose,
 ) -> Result<(HeaderMap, Url), Failure> {
     let deadline = Instant::now() + PATIENCE;
     let provider = admit(web, visitor)?;
@@ -134,12 +169,18 @@ async fn begin(
     let cookies = Cookies::read(headers);
     if !cookies.is_empty() {
         let present = async { sessions::present(web, &cookies).await.map_err(|why| account::explain(&why)) };
-        let (own, proof) = within(deadline, Cause::Unavailable, present).await?;
+        let (own, valid) = within(deadline, Cause::Unavailable, present).await?;
         attempt.has_shared_cookie = own.has_shared;
-        attempt.connects = proof.filter(|_| is_connecting).map(|proof| proof.token);
+        match purpose {
+            Purpose::Login => {}
+            Purpose::Connect => attempt.connects = valid.map(|proof| proof.token),
+            Purpose::Renew { is_subscribed } => {
+                attempt.renews = Renewal::new(valid, cookies.of(&own.chat), is_subscribed);
+            }
+        }
     }
-    if is_connecting && attempt.connects.is_none() {
-        return Err(Cause::SessionEnded.because("connecting an account needs its session"));
+    if purpose != Purpose::Login && attempt.connects.is_none() && attempt.renews.is_none() {
+        return Err(Cause::SessionEnded.because("the browser has no session to connect or to renew"));
     }
     let address = within(deadline, Cause::ProviderDown, provider.login_address(&attempt)).await?;
     Ok((attempt.store(headers, visitor.is_secure), address))
@@ -155,8 +196,10 @@ async fn callback(
     let attempt = parameter(query.as_deref(), "state").and_then(|state| Attempt::find(&headers, &state));
     let finished =
         finish(&web, visitor, attempt.as_ref(), query.as_deref(), user_agent::extras(&headers)).await;
-    let (mut cookies, outcome) =
-        finished.unwrap_or_else(|failure| (HeaderMap::new(), Some(failure.report())));
+    let is_renewal = attempt.as_ref().is_some_and(|attempt| attempt.renews.is_some());
+    let (mut cookies, outcome) = finished.unwrap_or_else(|failure| {
+        (HeaderMap::new(), if is_renewal { renewal::outcome(&failure) } else { Some(failure.report()) })
+    });
     for (name, value) in &attempt.as_ref().map(Attempt::forget).unwrap_or_default() {
         cookies.append(name, value.clone());
     }
@@ -182,8 +225,13 @@ async fn finish(
         account::dismiss(web, provider, &identity, deadline).await;
         return Ok((confirmation::ask(provider, &identity, session, visitor.is_secure)?, Some("confirm")));
     }
-    let entered =
-        within(deadline, Cause::Unavailable, account::enter(web, provider, &identity, extras)).await;
+    let enter = async {
+        match &attempt.renews {
+            Some(renewal) => renewal.enter(web, provider, &identity, extras).await,
+            None => account::enter(web, provider, &identity, extras).await,
+        }
+    };
+    let entered = within(deadline, Cause::Unavailable, enter).await;
     if entered.is_err() {
         account::dismiss(web, provider, &identity, deadline).await;
     }

@@ -3,6 +3,8 @@
 //! Nothing of the provider is cached. Each step of a login fetches its metadata and keys, so a new key works at once, and a person
 //! is never sent to a provider that is down.
 
+use std::time::Duration;
+
 use axum::http::Request;
 use axum::http::header::{AUTHORIZATION, CONTENT_TYPE};
 use base64::Engine;
@@ -32,6 +34,11 @@ impl Provider {
     /// What the chat knows the person with this `sub` by.
     pub(in crate::routes) fn identity_of(&self, subject: &str) -> String {
         papo_client::operation::SingleSignOn::identity_of(&self.issuer, subject)
+    }
+
+    /// How long a sign-on's session lasts.
+    pub(in crate::routes) const fn session_age(&self) -> Duration {
+        self.settings.session_age
     }
 
     /// Returns `None` if no provider is configured. Reads the files that the settings name, and connects to nothing.
@@ -81,6 +88,8 @@ impl Provider {
         if attempt.connects.is_some() {
             // The provider may still remember somebody else, and not every one obeys: see `confirmation`.
             address.query_pairs_mut().append_pair("prompt", "login");
+        } else if attempt.renews.is_some() {
+            address.query_pairs_mut().append_pair("prompt", "none");
         }
         Ok(address)
     }
@@ -113,10 +122,16 @@ impl Provider {
         Ok(identity)
     }
 
-    async fn discover(&self) -> Result<Discovery, Failure> {
+    /// The address of the discovery document.
+    pub(super) fn discovery_address(&self) -> Url {
         let base = String::from(Url::parse(&self.issuer).expect("the settings have checked it"));
         let address = format!("{}/.well-known/openid-configuration", base.strip_suffix('/').unwrap_or(&base));
-        Discovery::new(self.http.get(&address).await.map_err(|why| why.at(DISCOVERY))?, &self.issuer)
+        Url::parse(&address).expect("only its path is longer")
+    }
+
+    async fn discover(&self) -> Result<Discovery, Failure> {
+        let document = self.http.get(self.discovery_address().as_str()).await;
+        Discovery::new(document.map_err(|why| why.at(DISCOVERY))?, &self.issuer)
     }
 
     /// Returns the answer of the token endpoint.
