@@ -12,7 +12,7 @@ import { mailLinkScreen, opensMailLink } from './elements/mail/links.js';
 import { raiseNotice, showNotice, showSlowWrites } from './parts/notice.js';
 import { ignoreRepeatedPresses } from './parts/repeats.js';
 import { reloadFailedMedia } from './elements/picture.js';
-import { confirmLogout, leaveDevice } from './elements/logout.js';
+import { logOutWithoutChat } from './elements/logout.js';
 import { opensSetupLink, SetupLink } from './elements/setup-link.js';
 import { isAtSetup, SetupSteps } from './elements/setup-steps.js';
 import { sharing } from './elements/sharing.js';
@@ -29,11 +29,11 @@ import { meetingService } from './logic/call-room.js';
 import { callService } from './logic/calls/service.js';
 import { Client } from './logic/client.js';
 import { Diagnosis } from './logic/diagnosis.js';
-import { Drawer } from './logic/drawer.js';
 import { watchNetwork } from './network.js';
 import { registerWorker } from './notifications.js';
 import { invitationOfAddress } from './route.js';
 import { askSession, finishLogout, probe, rememberedUser, session } from './session.js';
+import { renewal, watchExpiry } from './session-renewal.js';
 import { apply, t } from './settings.js';
 import { closeEarlySocket, openSocket } from './sockets.js';
 import { hasOutcome, takeOutcome } from './sso.js';
@@ -63,9 +63,12 @@ async function askWho() {
   return (await early) ?? session('GET');
 }
 
+/** Whether the address asks for something else than the chat. @returns {boolean} */
+const hasOtherPurpose = () => opensSetupLink() || opensMailLink() || !!invitationOfAddress() || hasOutcome();
+
 /** Shows the chat from the device's copy, if there is one and the address asks for nothing else. @param {Promise<Session>} asking @returns {Promise<boolean>} */
 async function openFromDevice(asking) {
-  if (opensSetupLink() || opensMailLink() || invitationOfAddress() || isAtSetup() || hasOutcome()) return false;
+  if (hasOtherPurpose() || isAtSetup()) return false;
   const rows = await loadCopy(asking);
   if (!rows) return false;
   try {
@@ -88,10 +91,13 @@ async function start(mayUseCopy = true) {
     if (mayUseCopy && await openFromDevice(asking)) return;
     who = await asking;
   } catch (/** @type {any} */ error) {
-    if (error.reason === 'invalid_session' && before) eraseSidebar(before);
+    clearTimeout(slow);
+    const mayRenew = renewal.isPending(error.sign_on);
+    if (mayRenew && !hasOtherPurpose() && await renewal.attempt(error.sign_on)) return;
+    if (error.reason === 'invalid_session' && before && !mayRenew) eraseSidebar(before);
     if (error.reason === 'invalid_session' && opensSetupLink()) return showSetupLink(error.registration);
     if (error.reason === 'invalid_session' && opensMailLink()) return showMailLink(error.registration);
-    if (error.reason === 'invalid_session') return showLogin({ registration: error.registration, isEmpty: !!error.empty });
+    if (error.reason === 'invalid_session') return showLogin({ registration: error.registration, isEmpty: !!error.empty }, mayRenew);
     showWaiting(['offline', 'unavailable'].includes(error.reason) ? t.login.unreachableHint : t.errorText(error));
     return void setTimeout(() => start(mayUseCopy), PAUSE);
   } finally {
@@ -113,10 +119,10 @@ function showWaiting(why) {
     h('h1', null, t.login.unreachable), h('p', { role: 'status' }, why))));
 }
 
-/** @param {Partial<LoginForm>} options */
-function showLogin(options) {
+/** @param {Partial<LoginForm>} options @param {boolean} [keepsCopy] whether the session may yet be renewed */
+function showLogin(options, keepsCopy = false) {
   closeEarlySocket();
-  if (!options.current) eraseCopy();
+  if (!options.current && !keepsCopy) eraseCopy();
   document.title = 'Papo';
   show(Object.assign(new LoginForm(), { done: showChat, ...options }));
 }
@@ -141,11 +147,7 @@ function showMailLink(registration, current) {
 async function showFactorSetup(who, isNewcomer) {
   const done = () => showChat({ ...who, second_factor_required: false }, isNewcomer);
   const logOut = async () => {
-    const drawer = new Drawer(who.user, browserShelf);
-    if (!(await confirmLogout(drawer))) return;
-    drawer.clear();
-    await leaveDevice(who.user);
-    showLogin({ registration: who.registration });
+    if (await logOutWithoutChat(who.user)) showLogin({ registration: who.registration });
   };
   eraseCopy();
   document.title = 'Papo';
@@ -195,32 +197,49 @@ function showChat(who, isNewcomer = false, copy = undefined) {
     dialogs.disconnect();
     client.end();
   };
-  /** @param {Partial<LoginForm>} options */
-  const end = (options) => {
+  /** @param {Partial<LoginForm>} options @param {boolean} [keepsCopy] */
+  const end = (options, keepsCopy) => {
     stop();
-    showLogin({ registration, ...options });
+    showLogin({ registration, ...options }, keepsCopy);
+  };
+  /** Whether the user's session has only expired. The chat then stays on the screen, as without a network. @param {Session['sign_on']} signOn */
+  const awaitsRenewal = (signOn) => renewal.isPending(signOn) && rememberedUser() === user;
+  /** @param {Session['sign_on']} signOn */
+  const followSignOn = (signOn) => {
+    const before = renewal.signOn;
+    renewal.follow(signOn, endIfOver);
+    if (signOn?.expired) client.connection.suspend();
+    // Another tab has got a new session.
+    else if (before && (before.expired || before.id !== signOn?.id)) client.connection.restart();
+    client.changed();
   };
   /** Leaves the chat if the session is over, or lacks a second factor. After a change of the password there is a new session. @returns {Promise<boolean>} */
   const endIfOver = async () => {
-    const now = await session('GET').catch(({ reason }) => (reason === 'invalid_session' ? undefined : who));
+    const { now, reason, sign_on } = await session('GET').then((session) => ({ now: session }), (error) => error);
     if (signal.aborted) return true;
-    if (now?.user !== user) {
-      end({ user, reason: 'invalid_session' });
+    if (!now && reason !== 'invalid_session') renewal.retry();
+    else if (awaitsRenewal(sign_on)) followSignOn(sign_on);
+    else if (now?.user !== user) {
+      end({ user, reason: sign_on ? undefined : 'invalid_session' });
       eraseSidebar(user);
     } else if (now.second_factor_required) {
       stop();
       showFactorSetup(now);
-    }
+    } else followSignOn(now.sign_on);
     return signal.aborted;
   };
   /** Starts over unless the gateway agrees with the device's copy. @param {Promise<Session>} asking @returns {Promise<void>} */
   const confirm = async (asking) => {
-    const { now, reason } = await asking.then((session) => ({ now: session }), (error) => error);
+    const { now, reason, sign_on } = await asking.then((session) => ({ now: session }), (error) => error);
     if (signal.aborted) return;
-    if (!now && reason !== 'invalid_session') return client.addEventListener('login', () => confirm(session('GET')), { signal, once: true });
+    if (awaitsRenewal(sign_on)) followSignOn(sign_on);
+    if (!now && (reason !== 'invalid_session' || awaitsRenewal(sign_on))) {
+      return client.addEventListener('login', () => confirm(session('GET')), { signal, once: true });
+    }
     if (now && isSameAccount(now, who) && !now.second_factor_required) {
       who = now;
       adoptSettings(now);
+      followSignOn(now.sign_on);
       client.calls.refresh();
       return void Object.assign(page, { registration: now.registration });
     }
@@ -243,8 +262,9 @@ function showChat(who, isNewcomer = false, copy = undefined) {
   client.addEventListener('heard', (event) => (wasOffline ||= /** @type {CustomEvent} */ (event).detail.event === 'offline'), { signal });
   client.renewals.add({ renew: renewSettings, spreadOn: ['gap'] });
   client.addEventListener('session_rejected', async () => {
-    if (!(await endIfOver()) && !signal.aborted) client.connection.restart();
+    if (!(await endIfOver()) && !signal.aborted && !renewal.signOn?.expired) client.connection.restart();
   });
+  client.addEventListener('login_wanted', () => end({ user }, true), { signal });
   client.addEventListener('heard', (event) => /** @type {CustomEvent} */ (event).detail.reason === 'second_factor_required' && endIfOver(), { signal });
   client.addEventListener('logged_out', () => {
     history.replaceState(null, '', location.pathname + location.search);
@@ -277,6 +297,8 @@ function showChat(who, isNewcomer = false, copy = undefined) {
   watchNetwork(client, signal);
   watchOutbox(client, signal);
   followUpdates(client);
+  watchExpiry(endIfOver, signal);
+  if (!copy) followSignOn(who.sign_on);
   client.connection.start();
 }
 

@@ -7,6 +7,7 @@ import { Notifier } from './logic/notifier.js';
 import { extendBurst, Ringer } from './logic/ringer.js';
 import { within } from './logic/waits.js';
 import { goTo } from './navigation.js';
+import { session } from './session.js';
 import { language, settings, t } from './settings.js';
 import { speaker, unlockSound } from './sound.js';
 import { browserShelf } from './storage.js';
@@ -87,6 +88,7 @@ export function deviceOf(client) {
     requestPermission: () => Notification.requestPermission(),
     registration,
     setSubscriber,
+    signOn: () => session('GET').then((who) => who.sign_on?.id, () => undefined),
     language,
     page: PAGE.href,
   }, memory);
@@ -123,6 +125,7 @@ export function watchNotifications(client, notice, signal) {
   on('news', (message) => notifier.add(message));
   on('heard', (event) => notifier.hear(event));
   on('login', sync);
+  on('login', () => close((subject) => 'sign_in' in subject));
   on('restored', forgetRung);
   on('change', () => notifier.update());
   on('change', () => markIcon(isCalled(client)));
@@ -203,6 +206,9 @@ async function setSubscriber(subscriber) {
     // Without storage, only an open page renews the subscription.
   }
 }
+
+/** The session of single sign-on in which this browser has subscribed, if any. @returns {string | undefined} */
+export const subscribedSession = () => memory.get('subscription')?.session;
 
 /** Ends this browser's subscription and closes its notifications, for a logout. It never fails. @returns {Promise<unknown>} */
 export function forgetDevice() {

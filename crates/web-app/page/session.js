@@ -9,7 +9,7 @@ import { browserShelf } from './storage.js';
  * The user whom the cookie identifies.
  * @typedef {{user: string, admin: boolean, registration: string, guest?: boolean, call_url?: string, second_factor_required?: boolean,
  *   share_command?: string, allowed_names?: string[], chat?: string, account?: number, ended_tokens?: string[],
- *   calls?: import('./logic/calls/service.js').CallSettings}} Session
+ *   calls?: import('./logic/calls/service.js').CallSettings, sign_on?: import('./logic/session-renewal.js').SignOn}} Session
  */
 
 /** The gateway answers within 20 s. In milliseconds. */
@@ -51,9 +51,13 @@ async function exchange(address, method, body) {
 
 /** What the gateway said when it last found no session. */
 let passwordsOff = false;
+let hasExpired = false;
 
 /** Whether the login form should put single sign-on first. @returns {boolean} */
 export const arePasswordsOff = () => passwordsOff;
+
+/** Whether the browser's session is one of single sign-on that has run out. @returns {boolean} */
+export const hasSessionExpired = () => hasExpired;
 
 /** The latest change of the password. @type {Promise<unknown>} */
 let changing = Promise.resolve();
@@ -69,9 +73,11 @@ export async function session(method, body, query = '') {
   if (method === 'PUT') changing = answer.catch(() => {});
   answer.then(
     (who) => memory.set('logged_in', method === 'DELETE' ? undefined : who?.user ?? true),
-    ({ reason, passwords_off }) => {
+    ({ reason, passwords_off, sign_on }) => {
       if (reason !== 'invalid_session') return;
-      memory.set('logged_in', undefined);
+      // The device stays its user's while a renewal may follow.
+      hasExpired = !!sign_on;
+      if (!hasExpired) memory.set('logged_in', undefined);
       passwordsOff = !!passwords_off;
     },
   );

@@ -5,7 +5,7 @@ import { wasLoggedIn } from './session.js';
 
 /** @typedef {{label: string}} Provider */
 
-/** What the gateway has added to the address: `registered`, `confirm`, `connected`, or why the login has failed. */
+/** What the gateway has added to the address: `registered`, `confirm`, `connected`, `login_required`, or why the login has failed. */
 let outcome = new URLSearchParams(location.search).get('sso');
 if (outcome !== null) {
   const address = new URL(location.href);
@@ -22,6 +22,9 @@ export function takeOutcome() {
 
 /** Whether a login has led here, and has something to tell. @returns {boolean} */
 export const hasOutcome = () => outcome !== null;
+
+/** Whether a renewal has led here without a session. That is no failure to tell of. @returns {boolean} */
+export const isLoginRequired = () => outcome === 'login_required';
 
 /** @type {Provider | null} */
 let known = null;

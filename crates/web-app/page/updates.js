@@ -60,7 +60,7 @@ async function refresh() {
 const hasText = (input) => !!input.value && !WITHOUT_TEXT.includes(input.type) && (edited.has(input) || input.readOnly);
 
 /** Drafts and the outbox survive a reload if the browser has stored them. Forms, running uploads and what is playing do not. @returns {boolean} */
-function isBusy() {
+export function isBusy() {
   if (current?.calls.own?.isActive || slowWrites.all.length) return true;
   // The login may have failed because this version is no longer the gateways'.
   const hasFailedLogin = !!document.querySelector('papo-login [role=alert]:not(:empty)');

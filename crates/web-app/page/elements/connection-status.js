@@ -1,6 +1,7 @@
 import { h, keep } from '../dom.js';
 import { t } from '../settings.js';
 import { timeFormat } from '../time.js';
+import { expiryLine } from './expired-session.js';
 import { joinsConnectionLine, UnsentBar } from './unsent.js';
 import { View } from './view.js';
 
@@ -24,9 +25,11 @@ export class ConnectionStatus extends View {
     const { client } = this;
     const { connection: { state }, copy } = client;
     const age = copy.isShown && copy.time ? t.offline.asOf(brief(copy.time)) : '';
-    if (joinsConnectionLine(client)) {
+    const expiry = expiryLine(client, age);
+    const unsent = joinsConnectionLine(client) && keep('unsent', Object.assign(new UnsentBar(), { client, isInline: true }));
+    if (expiry) return [...expiry, unsent && h('div', null, unsent)];
+    if (unsent) {
       const problem = t.waiting.states[/** @type {keyof typeof t.waiting.states} */ (state)];
-      const unsent = keep('unsent', Object.assign(new UnsentBar(), { client, isInline: true }));
       return [h('span', null, `${problem} ${age} `), unsent, client.background.needsPage && h('div', null, t.offline.mustBeOpen)];
     }
     const text = `${state === 'online' ? '' : t.status[state]} ${age}`.trim();

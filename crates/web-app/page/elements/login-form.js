@@ -14,6 +14,7 @@ import { codeField, isAboutCode } from './code.js';
 import { complaint, explain } from './complaint.js';
 import { showEndedTokens } from './ended-tokens.js';
 import { commandHint, entrance, setupProgress } from './entrance.js';
+import { pushesAfterExpiry } from './expired-session.js';
 import { forgottenForm } from './mail/forgotten.js';
 import { confirmInvitedAddress } from './mail/links.js';
 import { beginConnecting, describeFailure, ssoLink } from './sso.js';
@@ -110,7 +111,7 @@ export class LoginForm extends HTMLElement {
   /** @param {...(import('../dom.js').Child)} content */
   #frame(...content) {
     const tagline = h('p', { class: 'tagline' }, t.login.tagline);
-    this.replaceChildren(entrance(this.#invitation.isSetup ? setupProgress(1) : tagline, ...content));
+    this.replaceChildren(entrance(this.#invitation.isSetup ? setupProgress(1) : tagline, ...content, !this.current && pushesAfterExpiry()));
   }
 
   /** Names the team, which only the holder of a working invitation is told. @returns {Promise<void>} */

@@ -1,4 +1,5 @@
 import { FORM } from '../logic/bots/modal.js';
+import { Drawer } from '../logic/drawer.js';
 import { within } from '../logic/waits.js';
 import { eraseCopy } from '../device-copy.js';
 import { eraseKeptFiles } from '../kept-files.js';
@@ -7,6 +8,7 @@ import { forgetDevice } from '../notifications.js';
 import { confirm } from '../parts/dialog.js';
 import { finishLogout, logOutLater, session } from '../session.js';
 import { t } from '../settings.js';
+import { browserShelf } from '../storage.js';
 import { tokenChoice } from './ended-tokens.js';
 
 /** How long a logout waits for the browser to erase, and for the gateway to answer, in milliseconds. */
@@ -16,7 +18,7 @@ const PATIENCE = 5000;
  * Asks before a logout that would discard unsent texts or files.
  * @param {import('../logic/drawer.js').Drawer} drawer @param {{draft?: string}[]} [uploads] @returns {Promise<boolean>}
  */
-export async function confirmLogout(drawer, uploads = []) {
+async function confirmLogout(drawer, uploads = []) {
   const drafts = new Set([...drawer.keys('draft:'), ...uploads.map(({ draft }) => `draft:${draft}`)]);
   const forms = drawer.keys(FORM).filter((key) => drawer.get(key)?.typed);
   const unsent = drawer.keys('outbox:').length + drafts.size + forms.length;
@@ -29,11 +31,20 @@ export async function confirmLogout(drawer, uploads = []) {
  * close the page and leave. The login form erases again, and the session is ended at a later visit, if need be.
  * @param {string} user @returns {Promise<boolean>} whether the gateway has ended the session
  */
-export async function leaveDevice(user) {
+async function leaveDevice(user) {
   logOutLater();
   const ending = finishLogout().then(() => true, () => false);
   await within(Promise.all([eraseCopy(), eraseKeptFiles(user), forgetDevice()]), PATIENCE);
   return !!(await within(ending, PATIENCE));
+}
+
+/** Logs out from a screen that has no connection to the chat. @param {string} user @returns {Promise<boolean>} false if cancelled */
+export async function logOutWithoutChat(user) {
+  const drawer = new Drawer(user, browserShelf);
+  if (!(await confirmLogout(drawer))) return false;
+  drawer.clear();
+  await leaveDevice(user);
+  return true;
 }
 
 /** Asks first if tokens would end too. @param {import('../logic/client.js').Client} client @returns {Promise<boolean>} false if cancelled */

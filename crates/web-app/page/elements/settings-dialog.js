@@ -11,6 +11,7 @@ import { ChannelDefault, DeviceStatus, PauseControl } from './notification-parts
 import { profileSettings } from './profile.js';
 import { SecuritySettings } from './security-settings.js';
 import { SoundControl } from './sound-control.js';
+import { TestPush } from './test-push.js';
 import { ownUsage } from './usage.js';
 import { WorkingHoursControl } from './working-hours.js';
 
@@ -33,7 +34,7 @@ export function openSettings(client, tab) {
 
 /** @param {Client} client @returns {HTMLElement} */
 function notificationSettings(client) {
-  const views = [new DeviceStatus(), new SoundControl(), new ChannelDefault(), new KeywordSettings(), new PauseControl(), new WorkingHoursControl(), new UnreadMailControl()];
+  const views = [new DeviceStatus(), new TestPush(), new SoundControl(), new ChannelDefault(), new KeywordSettings(), new PauseControl(), new WorkingHoursControl(), new UnreadMailControl()];
   return h('div', { class: 'sections divided notifications' }, views.map((view) => Object.assign(view, { client })));
 }
 

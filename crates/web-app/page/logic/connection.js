@@ -116,6 +116,11 @@ export class Connection {
     this.#link.reached(roundTrip);
   }
 
+  /** Stays offline until `restart`, since the session has expired. */
+  suspend() {
+    this.#link.suspend();
+  }
+
   /** Connects again after `session_rejected`, when there is a new session. */
   restart() {
     this.#link.restart();

@@ -15,6 +15,7 @@
  * @property {() => Promise<{pushManager?: PushManager} | undefined>} registration  Undefined if the browser has refused the worker.
  * @property {(subscriber?: {user: string, language: string}) => Promise<unknown>} setSubscriber  Tells the worker for whom it renews
  *   the subscription, if for anybody.
+ * @property {() => Promise<string | undefined>} signOn  The id of the browser's session, if that is one of single sign-on.
  * @property {string} language
  * @property {string} page  The page's address.
  */
@@ -121,10 +122,12 @@ export class Device {
     let subscription = await inTime(pushManager.getSubscription());
     const { key, subscribed } = await connection.ask('push', { endpoint: subscription?.endpoint });
     if (!key) return 'push_off';
+    const session = subscribed ? saved?.session : await this.#browser.signOn();
     if (subscription) {
       const isSaved = saved?.endpoint === subscription.endpoint;
-      // The servidor drops a subscription that the push service no longer knows, and the browser may not have noticed.
-      const wasDropped = isSaved && !subscribed && Date.now() - saved.at < REMEMBERED;
+      // The servidor drops a subscription that the push service no longer knows, and the browser may not have noticed. One that only
+      // belongs to an earlier session is still good.
+      const wasDropped = isSaved && !subscribed && saved.session === session && Date.now() - saved.at < REMEMBERED;
       // The push service may still hold messages for the previous user.
       const isForeign = !!saved && saved.user !== user;
       if (wasDropped || isForeign || leadsNowhere(subscription) || !isMadeFor(subscription, key)) {
@@ -136,7 +139,7 @@ export class Device {
     if (leadsNowhere(subscription)) return 'no_push_service';
     const { endpoint, keys } = subscription.toJSON();
     await connection.ask('subscribe', { endpoint, p256dh: keys?.p256dh, auth: keys?.auth, language, page });
-    this.#memory.set('subscription', { endpoint, user, language, page, at: Date.now() });
+    this.#memory.set('subscription', { endpoint, user, language, page, session, at: Date.now() });
     return 'subscribed';
   }
 

@@ -129,6 +129,14 @@ export class Link {
     this.check();
   }
 
+  /** Stays offline until `restart`, since the session has expired. */
+  suspend() {
+    this.#isStopped = true;
+    this.#lose();
+    this.#state = 'offline';
+    this.#owner.hear({ event: 'offline', wasSilent: false });
+  }
+
   /** Connects again after `session_rejected`. */
   restart() {
     this.#isStopped = false;

@@ -20,7 +20,7 @@ const HOUSEKEEPING = new Set([
 const INTERACTIONS = new Set(['interact', 'press', 'run_command']);
 
 /** The requests over HTTP that only look like writes, and the logout, which the device has already carried out. */
-const UNATTENDED_CALLS = new Set(['POST chat', 'POST session/greeting', 'POST session/second_factor', 'DELETE session']);
+const UNATTENDED_CALLS = new Set(['POST chat', 'POST oidc/renew', 'POST session/greeting', 'POST session/second_factor', 'DELETE session']);
 
 /** @param {string} service @returns {'patient' | 'once' | 'direct'} `patient` ones may wait for a connection, and be repeated */
 export function deliveryOf(service) {

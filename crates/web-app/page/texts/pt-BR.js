@@ -53,6 +53,7 @@ const errors = {
   ...tokens.factor.refusals,
   ...bots.refusals,
   ...forms.refusals,
+  ...notifications.refusals,
   ...handles.refusals,
   ...mail.refusals,
   ...scheduled.refusals,

@@ -1,7 +1,7 @@
 /** Shows pushes and the notifications of open pages. */
 import { isPage, registration, scope, worker } from './scope.js';
 
-/** @typedef {{route: string, index?: number, user?: string, reminder?: number, late?: number}} Subject */
+/** @typedef {{route: string, index?: number, user?: string, reminder?: number, late?: number, sign_in?: boolean, test?: boolean}} Subject */
 /** @typedef {{title: string, body?: string, lang?: string, navigate?: string, data: Subject}} Content */
 
 /** The cache that remembers which messages have rung, since browsers stop an idle worker. The page deletes it at logout. */
@@ -38,7 +38,9 @@ function contentOf(event) {
 async function showPush(content) {
   const isNew = await remember(content.data);
   const shown = await shownAt(content.data.route);
-  const newer = shown.find(({ data }) => data?.user === content.data.user && data?.index > (content.data.index ?? Infinity));
+  const { user, index = Infinity } = content.data;
+  // A test shares its route with the request to sign in, but is no newer message.
+  const newer = shown.find(({ data }) => data?.user === user && data?.index > index && !data.test);
   await show(newer ? { ...content, title: newer.title, body: newer.body, data: newer.data } : content, shown, isNew && !newer);
 }
 
@@ -93,10 +95,11 @@ export async function pages() {
   return all.filter(({ url }) => isPage(url));
 }
 
-/** Shows the conversation at `route`, in an open page if there is one. @param {string} route @returns {Promise<void>} */
-async function openPage(route) {
+/** Shows the conversation of a notification, in an open page if there is one. @param {Subject} subject @returns {Promise<void>} */
+async function openPage({ route, sign_in, test }) {
   const [page] = await pages();
-  page?.postMessage(route);
+  // These name no conversation, so an open page stays where it is.
+  if (!sign_in && !test) page?.postMessage(route);
   const focused = await page?.focus().catch(() => undefined);
   if (!focused) await worker.clients.openWindow(scope + route);
 }
@@ -116,5 +119,5 @@ export const notifyForPage = (message) => enqueue(async () => {
 /** @param {Notification} notification one that was clicked @returns {Promise<void>} */
 export function openNotification(notification) {
   notification.close();
-  return openPage(subjectOf(notification.data).route);
+  return openPage(subjectOf(notification.data));
 }

@@ -52,6 +52,14 @@ export default {
   turnOff: 'Turn off for this device',
   retry: 'Try again',
 
+  refusals: { no_subscription: 'None of your devices gets notifications while Papo is closed. Turn them on for one first.' },
+  test: {
+    title: 'Test your devices',
+    hint: 'Web push cannot override a silenced phone, and may arrive late. Papo replaces no pager.',
+    send: 'Send a test',
+    sent: 'The test is on its way to all your devices. It takes as long as the notification of a message.',
+  },
+
   pause: 'Pause on all your devices',
   halfHour: '30 minutes',
   hour: '1 hour',

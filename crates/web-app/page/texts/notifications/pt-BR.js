@@ -52,6 +52,14 @@ export default {
   turnOff: 'Desativar neste aparelho',
   retry: 'Tentar de novo',
 
+  refusals: { no_subscription: 'Nenhum aparelho seu recebe notificações com o Papo fechado. Ative-as em um antes.' },
+  test: {
+    title: 'Teste seus aparelhos',
+    hint: 'Uma notificação push não toca em um celular no silencioso, e pode atrasar. O Papo não substitui um pager.',
+    send: 'Enviar um teste',
+    sent: 'O teste está a caminho de todos os seus aparelhos. Ele demora tanto quanto a notificação de uma mensagem.',
+  },
+
   pause: 'Pausar em todos os seus aparelhos',
   halfHour: '30 minutos',
   hour: '1 hora',

@@ -36,5 +36,11 @@ export default {
     text: 'Whoever has this login will be able to enter your account. If it is not yours, cancel, and log out at the provider first.',
     action: 'Connect',
   },
+  expired: 'Your session has expired. What you write will be sent once it is renewed.',
+  pushes: {
+    goOn: 'This device is still notified of new messages, without their content.',
+    stop: 'Log out and stop that',
+    stopped: 'This device gets no more notifications.',
+  },
   justConnected: 'Your account is now connected to the login provider.',
 };

@@ -35,5 +35,11 @@ export default {
     text: 'Quem tem este login poderá entrar na sua conta. Se não for o seu, cancele e saia antes do provedor.',
     action: 'Conectar',
   },
+  expired: 'Sua sessão venceu. O que você escrever será enviado quando ela for renovada.',
+  pushes: {
+    goOn: 'Este aparelho ainda é avisado de novas mensagens, sem o conteúdo delas.',
+    stop: 'Sair e parar os avisos',
+    stopped: 'Este aparelho não recebe mais notificações.',
+  },
   justConnected: 'Sua conta agora está conectada ao provedor de login.',
 };
