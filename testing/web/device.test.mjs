@@ -25,6 +25,8 @@ class World {
   host = 'push.example';
   /** For whom the worker would renew the subscription. */
   subscriber;
+  /** The id of the session, if it is one of single sign-on. */
+  session;
   #made = 0;
 
   pushManager = {
@@ -53,6 +55,7 @@ class World {
       requestPermission: async () => (this.permission = this.answer),
       registration: async () => this,
       setSubscriber: async (subscriber) => (this.subscriber = subscriber),
+      signOn: async () => this.session,
       language: 'en',
       page: 'https://chat.example/team/',
       ...browser,
@@ -64,10 +67,10 @@ class World {
 
   async ask(user, service, keys) {
     const known = this.stored.get(keys.endpoint);
-    if (service === 'push') return { key: this.key, subscribed: known?.user === user && Date.now() - known.at < DAY };
+    if (service === 'push') return { key: this.key, subscribed: known?.user === user && known.session === this.session && Date.now() - known.at < DAY };
     if (this.refusal) throw Object.assign(new Error(), { reason: this.refusal });
     this.writes += 1;
-    if (service === 'subscribe') this.stored.set(keys.endpoint, { ...keys, user, at: Date.now() });
+    if (service === 'subscribe') this.stored.set(keys.endpoint, { ...keys, user, at: Date.now(), ...(this.session && { session: this.session }) });
     else if (known?.user === user) this.stored.delete(keys.endpoint);
   }
 }
@@ -98,6 +101,19 @@ test('the subscription follows the language, the key and the user', async () => 
   await world.load({ user: 'bia' });
   assert.equal(world.stored.get(world.subscription.endpoint).user, 'bia');
   assert.notEqual(world.subscription.endpoint, 'https://push.example/2', 'what waits there for ana must not reach bia');
+});
+
+test('a new session of single sign-on takes over the subscription, also one that release 2339d91 has stored', async () => {
+  const world = new World();
+  await world.load();
+  for (const session of ['first', 'second']) {
+    world.session = session;
+    await world.load();
+    assert.deepEqual([world.summary, world.stored.get(world.subscription.endpoint).session], [['1 ana en'], session]);
+  }
+  world.stored.clear();
+  await world.load();
+  assert.deepEqual(world.summary, ['2 ana en']);
 });
 
 test('an endpoint that the servidor has dropped is replaced', async () => {

@@ -24,6 +24,7 @@ import './stories/identities.mjs';
 import './stories/safeguards.mjs';
 import './stories/sso.mjs';
 import './stories/sso-answers.mjs';
+import './stories/session-renewal.mjs';
 import './stories/notifications.mjs';
 import './stories/activity.mjs';
 import './stories/unreads.mjs';

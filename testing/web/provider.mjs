@@ -32,6 +32,10 @@ export async function startProvider(redirect_uris, accounts) {
     folder,
     ca: join(folder, 'ca.pem'),
     isDown: false,
+    /** Like a provider behind a VPN, which only the gateways reach. */
+    isHiddenFromBrowsers: false,
+    /** How many requests had `prompt=none`. */
+    silentVisits: 0,
     /** Like Google, which lets in whomever it remembers. */
     ignoresPrompt: false,
     /** Like Authentik without a signing key. */
@@ -48,7 +52,8 @@ export async function startProvider(redirect_uris, accounts) {
   control.rotate();
   server.on('request', (request, response) => {
     if (control.ignoresPrompt) request.url = request.url.replace('&prompt=login', '');
-    if (control.isDown) request.socket.destroy();
+    if (request.url.includes('&prompt=none')) control.silentVisits += 1;
+    if (control.isDown || (control.isHiddenFromBrowsers && request.headers['user-agent']?.startsWith('Mozilla'))) request.socket.destroy();
     else if (control.hasNoKeys && request.url === '/jwks') response.setHeader('content-type', 'application/json').end('{}');
     else if (request.url.startsWith('/interaction/')) interact(provider, request, response);
     else provider.callback()(request, response);

@@ -136,6 +136,23 @@ for (const hasRenotify of [true, false]) {
   });
 }
 
+test('a test and each request to sign in ring, also at a focused page, and a press leaves that page where it is', async () => {
+  const browser = new Browser();
+  const dispatch = browser.start();
+  const page = browser.addWindow(`${ROOT}#/c/geral`, true);
+  for (const [index, kind] of [[9, 'test'], [5, 'sign_in'], [6, 'sign_in']]) {
+    const notification = { title: 'Papo', body: `${kind} ${index}`, data: { route: '#/', index, user: 'ana', [kind]: true } };
+    await dispatch('push', raw(JSON.stringify({ notification })));
+  }
+  assert.deepEqual([browser.rings, browser.bodies], [['test 9', 'sign_in 5', 'sign_in 6'], ['sign_in 6']]);
+  const [notification] = browser.shown;
+  await dispatch('notificationclick', { notification });
+  assert.deepEqual([page.messages, browser.opened], [[], []]);
+  browser.windows = [];
+  await dispatch('notificationclick', { notification });
+  assert.deepEqual(browser.opened, [`${ROOT}#/`]);
+});
+
 test('two tabs and a push that report one message ring once, also without storage', async () => {
   for (const hasStorage of [true, false]) {
     const browser = new Browser({ hasStorage });

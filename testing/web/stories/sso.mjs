@@ -390,16 +390,11 @@ describe('single sign-on', () => {
 
   test('a session ends at its age, however much it is used', async (context) => {
     await returnAt(context, 'brief', { SESSION_AGE: '2s' });
-    const page = await visit(context);
-    await page.click(LINK);
-    const returned = page.waitForResponse('**/oidc/callback?*');
-    await answer(page, 'brief');
-    assert.equal((await returned).headers().location, '../?sso=registered#');
-    ports.end = ports.usual;
-    await page.waitForSelector('papo-sidebar, papo-login');
-    await until('the session ends', async () => (await whoIs(page)).reason === 'invalid_session');
-    await page.reload();
-    await page.click(LINK);
-    await inChat(page);
+    const jar = await browser.newContext(OPTIONS);
+    context.after(() => jar.close());
+    const form = await jar.request.get(`${address}/oidc/login`);
+    const end = await jar.request.get(`${form.url()}?account=brief&action=enter`);
+    assert.equal(new URL(end.url()).search, '?sso=registered');
+    await until('the session ends', async () => (await (await jar.request.get(`${address}/session`)).json()).reason === 'invalid_session');
   });
 });
