@@ -21,6 +21,7 @@ import { DraftPreview } from './previews/draft.js';
 import { confirmDraft } from './returned.js';
 import { Scheduling } from './scheduled/composing.js';
 import { send, startCall, startPoll } from './sending.js';
+import { SilencedNote } from './silenced.js';
 import { isWithGuest } from './symbol.js';
 import { attachText } from './text-file.js';
 import { forgetUncalled, UncalledNote } from './uncalled.js';
@@ -53,7 +54,7 @@ export class Composer extends View {
   });
   #poll = iconButton('poll', t.polls.create, () => startPoll({ ...this.destination, alsoToChannel: this.#alsoBox.checked }), { name: 'poll' });
   #shortcuts = iconButton('bolt', t.forms.shortcuts, () => pickShortcut(this.client), { name: 'shortcuts', 'aria-haspopup': 'dialog' });
-  #scheduling = new Scheduling((at) => this.#field.submit((text) => this.#submit(text, at)));
+  #scheduling = new Scheduling((timing) => this.#field.submit((text) => this.#submit(text, timing)));
   /** @type {DraftPreview | undefined} */
   #linkPreview;
   /** @type {EarlyEdit | undefined} */
@@ -69,6 +70,7 @@ export class Composer extends View {
   #alsoText = h('span', { class: 'name' });
   #also = h('label', { class: 'also-send' }, this.#alsoBox, this.#alsoText);
   #uncalled = new UncalledNote();
+  #silenced = new SilencedNote();
   #interactions = new InteractionNotes();
   #edits = h('div');
   #listening = new AbortController();
@@ -143,6 +145,14 @@ export class Composer extends View {
   #enableSending() {
     this.#send.disabled = !this.#field.textarea.value.trim() && !this.client.uploads.inDraft(this.#draft).length;
     this.#scheduling.update(this.destination, !this.#send.disabled && !this.#early?.write);
+    // The offer to send in the working hours says the same about the next message.
+    const isShown = this.#isFrontmost && !this.#scheduling.isOffering;
+    this.#silenced.update(this.client, this.destination.conversation, isShown, () => isTouch() || this.#field.textarea.focus());
+  }
+
+  /** Whether the notes about the user's last message belong here. An open thread takes them. */
+  get #isFrontmost() {
+    return !!this.timeline && this.destination.thread === this.client.store.panel?.thread;
   }
 
   disconnectedCallback() {
@@ -163,7 +173,7 @@ export class Composer extends View {
     this.#also.hidden = !!conversation.may && !client.may(conversation, 'post');
     if (this.#also.hidden) this.#alsoBox.checked = false;
     redraw(this.#alsoText, isRoom(conversation) ? t.activity.threads.alsoTo(labelOf(conversation)) : t.activity.threads.alsoToConversation);
-    this.#uncalled.update(client, conversation, !!this.timeline && thread === client.store.panel?.thread, () => isTouch() || textarea.focus());
+    this.#uncalled.update(client, conversation, this.#isFrontmost, () => isTouch() || textarea.focus());
     this.#interactions.update(this.destination, () => isTouch() || textarea.focus());
     this.#early?.update();
     this.#showEdits();
@@ -203,7 +213,7 @@ export class Composer extends View {
     const note = (text, action) => [h('div', { class: 'outside' }, h('p', null, text), action)];
     switch (kind) {
       case 'field':
-        return [awayNote(client, this.destination.conversation, this.#field.textarea), this.#scheduling.notes, this.#uncalled.element,
+        return [awayNote(client, this.destination.conversation, this.#field.textarea), this.#scheduling.notes, this.#uncalled.element, this.#silenced.element,
           new AssistantBar(this.destination, this.#field.textarea),
           this.#linkPreview?.element ?? '', this.#voice?.element ?? '', this.#field.element, ...(this.destination.thread ? [this.#also] : []), this.#typing];
       case 'ended':
@@ -245,8 +255,8 @@ export class Composer extends View {
     reconcile(this.#edits, this.timeline?.strayEdits() ?? [], { key: ([index]) => String(index), isSame: isEqual, create });
   }
 
-  /** @param {string} text @param {Date} [at] @returns {Promise<void>} */
-  async #submit(text, at) {
+  /** @param {string} text @param {import('../logic/scheduled/recurrence.js').Timing} [timing] @returns {Promise<void>} */
+  async #submit(text, timing) {
     if (this.#early?.write) return this.#early.save(text);
     const wasRecording = this.#voice?.isOn;
     this.#voice?.stop();
@@ -258,7 +268,7 @@ export class Composer extends View {
     if (!(await confirmDraft(this.client, this.destination.conversation, this.#draft))) return;
     forgetUncalled(this.destination.conversation);
     const seen = this.#seen ?? lastSeenFrom(this);
-    if (await send({ ...this.destination, seen, alsoToChannel: this.#alsoBox.checked, at, isWithoutPreview: this.#linkPreview?.isDismissed }, text)) {
+    if (await send({ ...this.destination, seen, alsoToChannel: this.#alsoBox.checked, ...timing, isWithoutPreview: this.#linkPreview?.isDismissed }, text)) {
       this.#alsoBox.checked = false;
       // The user may have typed on while a command waited for the chat.
       if (textarea.value.startsWith(typed)) this.#field.setText(textarea.value.slice(typed.length));

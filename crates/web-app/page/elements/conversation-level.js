@@ -6,6 +6,7 @@ import { checkbox } from '../parts/inputs.js';
 import { menuItem } from '../parts/menu.js';
 import { openPopover } from '../parts/popover.js';
 import { t } from '../settings.js';
+import { anyHourSwitch } from './any-hour.js';
 import { DeviceStatus, LEVELS, PauseControl, Saver } from './notification-parts.js';
 import { openSettings } from './settings-dialog.js';
 import { View } from './view.js';
@@ -21,7 +22,7 @@ export const hasLevel = (conversation) => conversation.joined && !isWithDeleted(
 
 /** The icon and the words for a conversation's level. @param {Client} client @param {Conversation} conversation @returns {{symbol: 'bell' | 'bellOn' | 'bellOff', label: string}} */
 export function bellOf({ preferences }, conversation) {
-  if (preferences.isPaused) return { symbol: 'bellOff', label: `${texts.title}: ${texts.pausedShort}` };
+  if (preferences.isPausedIn(conversation)) return { symbol: 'bellOff', label: `${texts.title}: ${texts.pausedShort}` };
   const level = preferences.levelOf(conversation);
   const label = `${texts.title}: ${texts.levels[level]}`;
   if (level === 'none') return { symbol: 'bellOff', label };
@@ -37,7 +38,7 @@ export function openLevels(client, conversation, anchor) {
   const content = h('div', { class: 'sections divided notifications' },
     levelChoice(client, conversation),
     deviceOf(client).state !== 'subscribed' && Object.assign(new DeviceStatus(), { client }),
-    client.preferences.isPaused && Object.assign(new PauseControl(), { client }));
+    client.preferences.isPausedIn(conversation) && Object.assign(new PauseControl(), { client }));
   const more = h('div', { class: 'menu' }, h('hr'), menuItem('settings', 'gear', t.details.allNotifications, openAll));
   const popover = openPopover(anchor, { title: texts.of(labelOf(conversation)), width: 340 }, content, more);
   /** @type {HTMLElement | null} */ (popover.querySelector(':checked'))?.focus();
@@ -72,7 +73,7 @@ class LevelChoice extends View {
       return checkbox(radio(level), isUsual ? `${texts.levels[level]} (${texts.usual})` : texts.levels[level], texts.levelHints[level]);
     });
     if (canFollow) choices.unshift(checkbox(radio('default'), texts.channels.follow(texts.levels[usual]), texts.channels.followHint));
-    return [h('fieldset', null, h('legend', null, texts.notifyOf), choices), this.#saver.render()];
+    return [h('fieldset', null, h('legend', null, texts.notifyOf), choices), this.#saver.render(), anyHourSwitch(this.client, this.#conversation)];
   }
 
   /** @param {Level | 'default'} level @returns {void} */

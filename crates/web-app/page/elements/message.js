@@ -1,5 +1,5 @@
 import { button, h, icon } from '../dom.js';
-import { hasContent } from '../logic/entry.js';
+import { hasContent, isStatus } from '../logic/entry.js';
 import { summaryOf } from '../logic/files/display.js';
 import { gistOf, referencesOf } from '../logic/forwards.js';
 import { withoutDayPeriod } from '../logic/language.js';
@@ -157,7 +157,8 @@ function drawMessage(row, client) {
       hasLayout && blocks,
       words.length && !hasLayout ? drawText(poll?.question ?? words, entry, client, { isSought: isFound })
         : absenceOf(entry) && h('p', { class: 'deleted' }, absenceOf(entry)),
-      text && edited && h('span', { class: 'edited', title: moment.format(new Date(edited)) }, t.timeline.edited),
+      // The thread of an alert says what has changed.
+      text && edited && !(isStatus(entry) && entry.replies) && h('span', { class: 'edited', title: moment.format(new Date(edited)) }, t.timeline.edited),
       failure && drawFailure(write, failure, client),
       own && words.length > 0 && !failure && mark,
       drawCallCard(row, client),

@@ -2,10 +2,11 @@
 import { h, icon, keep } from '../dom.js';
 import { t } from '../settings.js';
 import { timeFormat } from '../time.js';
+import { ruleText } from './scheduled/rule-text.js';
 import { View } from './view.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
-/** What a message shows. All its values are plain, so that rows can be compared. @typedef {{isSaved?: boolean, remindAt?: string, isDue?: boolean}} SavedState */
+/** What a message shows. All its values are plain, so that rows can be compared. @typedef {{isSaved?: boolean, remindAt?: string, isDue?: boolean, rule?: string}} SavedState */
 
 const clock = timeFormat({ timeStyle: 'short' });
 const thisYear = timeFormat({ weekday: 'short', day: 'numeric', month: 'short' });
@@ -14,7 +15,8 @@ const otherYear = timeFormat({ dateStyle: 'medium' });
 /** @param {Client} client @param {number} index @returns {SavedState} */
 export function savedStateOf(client, index) {
   const saving = client.saved.of(index);
-  return { isSaved: !!saving, remindAt: saving?.remindAt, isDue: !!saving && client.markers.reminders.includes(index) };
+  const rule = saving?.repeats && ruleText(saving.repeats);
+  return { isSaved: !!saving, remindAt: saving?.remindAt, rule, isDue: !!saving && client.markers.reminders.includes(index) };
 }
 
 /** @param {Date} date @returns {string} */
@@ -27,10 +29,12 @@ function dayText(date) {
 }
 
 /** @param {SavedState} state @returns {string} empty for a message that is not saved */
-export function savedText({ isSaved, remindAt, isDue }) {
+export function savedText({ isSaved, remindAt, isDue, rule }) {
   const texts = t.messages.saved;
   if (!remindAt) return isSaved ? texts.mark : '';
   const date = new Date(remindAt);
+  // One that has appeared has its next time already.
+  if (rule && date.getTime() > Date.now()) return `${t.repeats.reminder(dayText(date), clock.format(date))} · ${rule}`;
   const sentence = isDue || date.getTime() <= Date.now() ? texts.wasDue : texts.due;
   return sentence(dayText(date), clock.format(date));
 }

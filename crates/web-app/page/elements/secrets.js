@@ -17,6 +17,7 @@ import { momentText } from './page.js';
 import { View } from './view.js';
 
 /** @typedef {import('../logic/tokens.js').Token & {by?: string, onlyReads?: boolean, isPaused?: boolean}} Token */
+/** What a kind of secret adds to its row. @typedef {{tag?: HTMLElement | false, details?: string[], action?: HTMLElement | false}} Extras */
 
 let forms = 0;
 
@@ -68,9 +69,14 @@ export class SecretsView extends View {
 
   /** @param {'token' | 'read_token' | 'hook'} service @param {object} keys @returns {Promise<string>} the secret */
   async create(service, keys) {
-    const { token } = await withCode((code) => (code ? askSession(service, { ...keys, code }).finally(() => this.fetch()) : this.change(service, keys)));
+    return (await this.createWithId(service, keys)).token;
+  }
+
+  /** @param {'token' | 'read_token' | 'hook'} service @param {object} keys @returns {Promise<{token: string, id: number}>} */
+  async createWithId(service, keys) {
+    const { token, id } = await withCode((code) => (code ? askSession(service, { ...keys, code }).finally(() => this.fetch()) : this.change(service, keys)));
     if (!token) throw complaint(t.tokens.lost);
-    return token;
+    return { token, id };
   }
 
   /** Creates a token, and shows it. @param {string} name @param {string} [bot] without one, the token is the user's @returns {Promise<void>} */
@@ -105,22 +111,22 @@ export class SecretsView extends View {
     ];
   }
 
-  /** @param {HTMLElement} list @param {Token[]} tokens */
-  drawList(list, tokens) {
+  /** @param {HTMLElement} list @param {Token[]} tokens @param {(token: Token) => Extras} extrasOf */
+  drawList(list, tokens, extrasOf) {
     list.classList.add('row-list', 'ruled', 'secrets');
     list.hidden = !tokens.length;
-    reconcile(list, tokens, { key: ({ id, created }) => `${id} ${created}`, create: (token) => this.#draw(token) });
+    reconcile(list, tokens, { key: ({ id, created }) => `${id} ${created}`, create: (token) => this.#draw(token, extrasOf(token)) });
   }
 
-  /** @param {Token} token @returns {HTMLElement} */
-  #draw({ id, name, created, by, onlyReads, isPaused }) {
+  /** @param {Token} token @param {Extras} [extras] @returns {HTMLElement} */
+  #draw({ id, name, created, by, onlyReads, isPaused }, { tag, details = [], action } = {}) {
     const texts = t.tokens;
     const origin = texts.created(momentText(created), by && this.client.people.inSentence(by));
-    const detail = isPaused ? `${texts.paused} · ${origin}` : origin;
+    const detail = [isPaused && texts.paused, ...details, origin].filter(Boolean).join(' · ');
     const revoke = async () => {
       if (await confirm({ title: texts.revokeTitle(isolate(name)), text: texts.revokeText, action: texts.revoke })) await this.change('revoke_token', { id });
     };
-    return h('li', null, row({ symbol: 'key', title: name, tags: onlyReads && h('span', { class: 'guest-tag' }, t.bots.assistants.mark), detail }),
+    return h('li', null, row({ symbol: 'key', title: name, tags: [onlyReads && h('span', { class: 'guest-tag' }, t.bots.assistants.mark), tag], detail }), action,
       button(texts.revoke, () => this.client.attempt(revoke()), 'danger quiet', { name: 'revoke', 'aria-label': texts.revokeNamed(isolate(name)) }));
   }
 }

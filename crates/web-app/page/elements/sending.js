@@ -39,6 +39,7 @@ import { closeConversation } from './sidebar-menus.js';
  * @property {number} [thread]
  * @property {boolean} [alsoToChannel]
  * @property {Date} [at]  When the chat is to send the text, if not at once.
+ * @property {import('../logic/scheduled/recurrence.js').Recurrence} [rule]  How it repeats after that.
  * @property {boolean} [isWithoutPreview]
  * @property {import('../logic/feed.js').Feed} [feed]  The messages above the field, unless it answers one in a list.
  * @property {import('./commands/reaction.js').Seen} [seen]  The last message that the user saw.
@@ -100,11 +101,11 @@ function filesOf({ client: { uploads }, conversation, thread }) {
 
 /** @param {Destination} destination @param {string} text @param {{hasFiles?: boolean}} [options] @returns {Promise<boolean>} */
 async function say(destination, text, { hasFiles = true } = {}) {
-  const { client, conversation, thread, alsoToChannel, at, isWithoutPreview } = destination;
+  const { client, conversation, thread, alsoToChannel, at, rule, isWithoutPreview } = destination;
   if (!(await confirmCall(destination, text, thread))) return false;
   const files = hasFiles ? filesOf(destination) : [];
   /** @type {Parameters<typeof client.say>[5]} */
-  const extras = at ? { at: at.toISOString() } : isWithoutPreview ? { preview: false } : {};
+  const extras = at ? { at: at.toISOString(), repeat: rule } : isWithoutPreview ? { preview: false } : {};
   if (text || files.length) client.say(conversation.id, text, thread, files, alsoToChannel, extras);
   if (!at) destination.sent(summaryOf(text, files));
   return true;

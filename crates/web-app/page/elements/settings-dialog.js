@@ -5,6 +5,7 @@ import { openDialog } from '../parts/dialog.js';
 import { segments } from '../parts/inputs.js';
 import { tabs } from '../parts/tabs.js';
 import { change, changeLanguage, language, settings, t } from '../settings.js';
+import { AnyHourSettings } from './any-hour.js';
 import { KeywordSettings } from './keyword-settings.js';
 import { UnreadMailControl } from './mail/settings.js';
 import { ChannelDefault, DeviceStatus, PauseControl } from './notification-parts.js';
@@ -34,7 +35,8 @@ export function openSettings(client, tab) {
 
 /** @param {Client} client @returns {HTMLElement} */
 function notificationSettings(client) {
-  const views = [new DeviceStatus(), new TestPush(), new SoundControl(), new ChannelDefault(), new KeywordSettings(), new PauseControl(), new WorkingHoursControl(), new UnreadMailControl()];
+  const views = [new DeviceStatus(), new TestPush(), new SoundControl(), new ChannelDefault(), new KeywordSettings(), new PauseControl(),
+    new WorkingHoursControl(), new AnyHourSettings(), new UnreadMailControl()];
   return h('div', { class: 'sections divided notifications' }, views.map((view) => Object.assign(view, { client })));
 }
 

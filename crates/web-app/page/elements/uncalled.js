@@ -4,6 +4,7 @@ import { isolate } from '../logic/names.js';
 import { callToAll } from '../logic/outgoing.js';
 import { labelOf } from '../logic/store.js';
 import { t } from '../settings.js';
+import { SilencedNote } from './silenced.js';
 import { View } from './view.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
@@ -22,8 +23,8 @@ const latest = new WeakMap();
 /** Follows the answers to the user's messages, also after the user has gone elsewhere. @param {Client} client */
 export function watchUncalled(client) {
   client.addEventListener('heard', (event) => {
-    const { write, outcome, index, uncalled = [] } = /** @type {CustomEvent} */ (event).detail;
-    if (!write?.request.message || outcome !== 'stored' || !uncalled.length) return;
+    const { write, outcome, index, uncalled = [], silenced = [] } = /** @type {CustomEvent} */ (event).detail;
+    if (!write?.request.message || outcome !== 'stored' || !(uncalled.length || silenced.length)) return;
     const conversation = client.store.get(client.store.idOf(write.request) ?? '');
     const earlier = (latest.get(conversation) ?? []).filter(({ text }) => !uncalled.some((/** @type {Uncalled} */ one) => one.text === text));
     const target = write.request.target ?? index;
@@ -34,7 +35,9 @@ export function watchUncalled(client) {
     latest.set(conversation, [...missed, ...earlier]);
     const bar = document.querySelector('papo-uncalled');
     if (bar instanceof UncalledBar) bar.conversation = conversation;
-    else if (conversation.id !== client.store.shown || client.store.panel?.pinned) client.notice(() => `${isolate(labelOf(conversation))}: ${sentence(client, missed[0])}`);
+    else if (missed.length && (conversation.id !== client.store.shown || client.store.panel?.pinned)) {
+      client.notice(() => `${isolate(labelOf(conversation))}: ${sentence(client, missed[0])}`);
+    }
   });
 }
 
@@ -105,15 +108,15 @@ export class UncalledNote {
 export class UncalledBar extends View {
   /** @type {Conversation | undefined} */
   conversation;
-  #note = new UncalledNote();
+  #notes = [new UncalledNote(), new SilencedNote()];
 
   build() {
-    this.replaceChildren(this.#note.element);
+    this.replaceChildren(...this.#notes.map(({ element }) => element));
   }
 
   update() {
     const done = () => /** @type {HTMLElement | null | undefined} */ (this.parentElement?.querySelector('.log'))?.focus();
-    if (this.conversation) this.#note.update(this.client, this.conversation, true, done);
+    if (this.conversation) for (const note of this.#notes) note.update(this.client, this.conversation, true, done);
   }
 }
 

@@ -45,6 +45,8 @@ export function kindOfWrite(write) {
       return t.scheduled.schedule;
     case 'unschedule':
       return t.scheduled.withdraw;
+    case 'repeat':
+      return t.repeats.label;
     case 'remove_preview':
       return t.previews.remove;
     default:

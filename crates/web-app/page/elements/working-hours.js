@@ -2,14 +2,10 @@
 import { button, h } from '../dom.js';
 import { openDialog } from '../parts/dialog.js';
 import { field, form, section } from '../parts/forms.js';
-import { language, t } from '../settings.js';
+import { dayName, WEEK, weekdaysField } from '../parts/weekdays.js';
+import { t } from '../settings.js';
 import { complaint } from './complaint.js';
 import { View } from './view.js';
-
-const WEEK = [1, 2, 3, 4, 5, 6, 7];
-
-/** The year 2024 began on a Monday. @param {number} day @returns {string} */
-const dayName = (day) => new Date(2024, 0, day).toLocaleDateString(language, { weekday: 'short' }).replace('.', '');
 
 /** @param {string} zone @returns {string} */
 const zoneName = (zone) => zone.replaceAll('_', ' ');
@@ -20,7 +16,7 @@ export function openWorkingHours(client) {
   const texts = t.arranging.hours;
   const local = Intl.DateTimeFormat().resolvedOptions().timeZone ?? 'UTC';
   const hours = preferences.workingHours ?? { time_zone: local, days: WEEK.slice(0, 5), start: '09:00', end: '18:00' };
-  const boxes = WEEK.map((day) => h('input', { type: 'checkbox', name: 'day', value: day, checked: hours.days.includes(day) }));
+  const weekdays = weekdaysField(texts.days, hours.days);
   const start = h('input', { type: 'time', name: 'start', value: hours.start, required: true });
   const end = h('input', { type: 'time', name: 'end', value: hours.end, required: true });
   const zone = h('select', { name: 'zone' }, [...new Set([hours.time_zone, local, 'UTC', ...Intl.supportedValuesOf('timeZone')])]
@@ -33,14 +29,14 @@ export function openWorkingHours(client) {
   }
 
   async function submit() {
-    const days = WEEK.filter((_, n) => boxes[n].checked);
+    const days = weekdays.read();
     if (!days.length) throw complaint(texts.needsDay);
     await save({ time_zone: zone.value, days, start: start.value, end: end.value });
   }
 
   const dialog = openDialog({ title: texts.title, kind: 'small' }, h('div', { class: 'away' }, form(submit,
     h('p', { class: 'hint' }, texts.hint),
-    h('fieldset', null, h('legend', null, texts.days), h('div', { class: 'days' }, WEEK.map((day, n) => h('label', null, boxes[n], dayName(day))))),
+    weekdays.element,
     h('div', { class: 'row' }, field(texts.start, start), field(texts.end, end)),
     field(texts.zone, zone),
     h('div', { class: 'buttons' }, preferences.workingHours && button(texts.clear, () => client.attempt(save())), h('button', { class: 'primary' }, t.save)))));
@@ -52,7 +48,7 @@ export class WorkingHoursControl extends View {
     const { preferences } = this.client;
     const { title, open, always, only, change } = t.arranging.hours;
     const hours = preferences.workingHours;
-    const hint = hours ? only(`${hours.days.map(dayName).join(', ')}, ${hours.start}–${hours.end} (${zoneName(hours.time_zone)})`) : always;
+    const hint = hours ? only(`${hours.days.map((day) => dayName(day, 'short')).join(', ')}, ${hours.start}–${hours.end} (${zoneName(hours.time_zone)})`) : always;
     const action = button(change, () => openWorkingHours(this.client), '', { name: 'working-hours', title: open });
     return [section({ title, hint, action, level: 'h3' })];
   }

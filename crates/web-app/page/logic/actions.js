@@ -208,7 +208,7 @@ export class Actions {
 const hasWaited = (write) => !!write.hasWaited || Math.abs(Date.now() - write.written) > PROMPT;
 
 /** Whether an event brings the effect of a write. Marks and scheduled messages are private, and have none. @param {Write} write @returns {boolean} */
-const isPublished = ({ request }) => !['save', 'follow', 'mark_unread', 'mark_read', 'schedule', 'unschedule'].includes(request.service);
+const isPublished = ({ request }) => !['save', 'follow', 'mark_unread', 'mark_read', 'schedule', 'unschedule', 'repeat'].includes(request.service);
 
 /**
  * Says why an action has failed.
@@ -217,6 +217,9 @@ const isPublished = ({ request }) => !['save', 'follow', 'mark_unread', 'mark_re
 export function explain(t, write, failure) {
   const { reason = '' } = failure;
   if (write.request.service === 'unschedule' && reason === 'no_such_message') return t.scheduled.gone;
+  if (write.request.service === 'repeat') {
+    return `${write.request.rule ? t.repeats.notSet : t.repeats.notStopped} ${reason === 'no_such_message' ? t.repeats.gone : t.errorText(failure)}`;
+  }
   if (write.request.service === 'react' && reason === 'text_changed') return t.waiting.changed.poll;
   if (isMessage(write) || write.request.service === 'schedule') return reason === 'no_such_message' ? t.composer.closed : t.files.why(failure) ?? t.errorText(failure);
   // The page offers no emoji that the chat refuses, except for the reactions of others whose emoji is gone.

@@ -51,6 +51,7 @@ import { SavedMessages } from './saved.js';
 import { ScheduledMessages } from './scheduled/messages.js';
 import { Search } from './search.js';
 import { draftKeys } from './sections.js';
+import { SilencedPeople } from './silenced.js';
 import { isWithDeleted, Store } from './store.js';
 import { Team } from './team.js';
 
@@ -187,6 +188,8 @@ export class Client extends EventTarget {
     this.handles = new Handles(this);
     /** @type {ScheduledMessages} */
     this.scheduled = new ScheduledMessages(this);
+    /** @type {SilencedPeople} */
+    this.silenced = new SilencedPeople(this);
     /** @type {LinkPreviews} */
     this.linkPreviews = new LinkPreviews(this);
     /** @type {OwnMail} */
@@ -262,6 +265,7 @@ export class Client extends EventTarget {
     this.handles.hear(event);
     this.assistants.hear(event);
     this.scheduled.hear(event);
+    this.silenced.hear(event);
     this.linkPreviews.hear(event);
     this.mail.hear(event);
     this.calls.hear(event);
@@ -506,16 +510,17 @@ export class Client extends EventTarget {
   /**
    * @param {string} id @param {string} message @param {number} [thread] @param {import('./files/uploads.js').Upload[]} [uploads]
    * @param {boolean} [alsoToChannel] whether a reply also appears in its conversation
-   * @param {{at?: string, preview?: false, chat?: {empty?: boolean}}} [extras] with a time, the chat sends it then
+   * @param {{at?: string, repeat?: import('./scheduled/recurrence.js').Recurrence, preview?: false, chat?: {empty?: boolean}}} [extras]
+   *   with a time, the chat sends it then
    */
-  say(id, message, thread, uploads = [], alsoToChannel = false, extras = {}) {
+  say(id, message, thread, uploads = [], alsoToChannel = false, { repeat, ...extras } = {}) {
     const reply = thread && { reply_to: thread, ...(alsoToChannel && { also_to_channel: true }) };
     const conversation = this.store.get(id);
     const service = extras.at ? 'schedule' : conversation.isChannel ? 'publish' : 'message';
     const link = thread ? this.store.feedsOf(conversation).flatMap(({ entries }) => entries).find(({ index }) => index === thread)?.link : undefined;
     const follows = conversation.feed.entries.findLast((entry) => !entry.service)?.timestamp;
     const start = service === 'message' && !thread && this.assistants.keysFor(conversation, extras.chat);
-    const write = this.actions.add(id, { service, message, ...reply, ...extras, ...start }, { uploads: uploads.map(({ key }) => key), link, follows });
+    const write = this.actions.add(id, { service, message, ...reply, ...extras, ...start }, { uploads: uploads.map(({ key }) => key), link, follows, repeat });
     if (write) this.assistants.expect(write);
     this.uploads.release(uploads);
   }

@@ -23,7 +23,7 @@ export const UNDERSTANDS = {
   operations: ['publish', 'message', 'delete', 'edit', 'react', 'pin', 'detach', 'upload', 'controls', 'add_preview', 'remove_preview', ...HAPPENINGS],
   events: ['restored', 'tree', 'read', 'typing', 'presence', 'member_joined', 'member_left', 'person', 'preferences_changed', 'expired', 'changed',
     'marks_changed', 'emoji_changed', 'team_changed', 'interaction', 'ephemeral', 'scheduled_changed', 'assistant_status', 'assistant_prompts', 'view',
-    'call_changed', 'call_ended'],
+    'call_changed', 'call_ended', 'notified_anyway'],
 };
 
 /**

@@ -34,6 +34,7 @@ import { carryControls } from './bots/controls.js';
  * @property {number} [replies]
  * @property {number} [reply_to]
  * @property {boolean} [also_to_channel]  Whether a reply is also among the messages of its conversation.
+ * @property {boolean} [quiet]  Whether it is a hook's reply that notifies nobody, and is never unread.
  * @property {{index: number, user: string, timestamp: string}} [last_reply]
  * @property {string[]} [repliers]
  * @property {import('./previews/previews.js').LinkPreview} [preview]
@@ -69,6 +70,9 @@ const JOINS = ['sso_login', 'sso_claims', 'accept_invitation', 'connect_login', 
 
 /** Whether a message has a text or files to show. @param {Entry} entry @returns {boolean} */
 export const hasContent = ({ text, files, write }) => !!(text || files?.length || write?.isHeld);
+
+/** Whether it shows the state of something, such as an alert or a pull request. @param {Entry} entry @returns {boolean} */
+export const isStatus = ({ bot, color }) => !!bot && !!color;
 
 /** @param {Entry} entry @returns {Entry} */
 export const withoutContent = ({ index, id, asOf, from, own, bot, timestamp, link, replies }) =>

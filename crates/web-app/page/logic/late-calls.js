@@ -18,6 +18,11 @@ export class LateCalls {
     this.#store = store;
   }
 
+  /** @returns {number} */
+  get counted() {
+    return this.#counted;
+  }
+
   /**
    * Adopts `unread` or `counts`. What was due before the page opened is not new.
    * @param {ChatEvent} counts @returns {number[]} the messages that have a new call

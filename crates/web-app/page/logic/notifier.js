@@ -61,6 +61,8 @@ export class Notifier {
   #laterTimer;
   /** The last message of a bot that has notified, by route. @type {Map<string, ChatEvent>} */
   #lastOfBots = new Map();
+  /** The messages of which their authors have notified anyway, by the index of that request. Each says whether it is over. @type {Map<number, () => boolean>} */
+  #urgent = new Map();
   #lateCalls;
   #client;
   #tray;
@@ -100,10 +102,16 @@ export class Notifier {
     if (event.event === 'restored') {
       drop(() => true);
       this.#lateCalls = new LateCalls(store);
+      this.#urgent.clear();
     }
+    if (event.event === 'notified_anyway') this.#notifyAnyway(event);
     if (event.event === 'unread' || event.event === 'counts') {
+      const { counted } = this.#lateCalls;
       const called = this.#lateCalls.adopt(event);
       if (called.length) this.#notifyLate(called);
+      // A repeating reminder may be due again while it is still unread, which changes no count.
+      const repeating = (event.reminders ?? []).filter((/** @type {number} */ index) => this.#client.saved.of(index)?.repeats && !called.includes(index));
+      if (counted && repeating.length) this.#notifyLate(repeating, counted);
       this.sweep();
     }
   }
@@ -148,7 +156,7 @@ export class Notifier {
     if (Date.now() < (this.#deadlines.get(message) ?? 0) && !preferences.calls(conversation, message)) return true;
     if (message.missed) return isUncounted || !preferences.isCurrent;
     const mayBeCall = !!message.reply_to || preferences.keywords.all.length > 0;
-    return isUncounted && mayBeCall && !preferences.isPaused && !preferences.calls(conversation, message);
+    return isUncounted && mayBeCall && !preferences.isPausedIn(conversation) && !preferences.calls(conversation, message);
   }
 
   /** Shows the newest message that calls the user, of each conversation and thread. @param {ChatEvent[]} messages @returns {void} */
@@ -183,22 +191,41 @@ export class Notifier {
     return !!found?.messages[0]?.parts.includes(earlier.index);
   }
 
-  /** Fetches and shows the reminders and late mentions of these messages. @param {number[]} indices @returns {Promise<void>} */
-  async #notifyLate(indices) {
+  /** Fetches and shows the reminders and late mentions of these messages. @param {number[]} indices @param {number} [after] earlier calls are known @returns {Promise<void>} */
+  async #notifyLate(indices, after = 0) {
     const { connection, store, preferences, user } = this.#client;
-    const page = await connection.ask('activity', { unread: true }).catch(() => void setTimeout(() => this.#notifyLate(indices), RETRY));
+    const page = await connection.ask('activity', { unread: true }).catch(() => void setTimeout(() => this.#notifyLate(indices, after), RETRY));
     for (const item of page?.messages ?? []) {
-      if (!indices.includes(item.index) || item.at === item.index) continue;
+      if (!indices.includes(item.index) || item.at === item.index || item.at <= after) continue;
       const [conversation, message] = [store.get(store.idOf(item) ?? ''), { ...item, from: item.user, text: item.message }];
       const isReminder = item.call === 'reminder';
       const subject = { route: `#/m/${item.link}`, index: item.at, user, [isReminder ? 'reminder' : 'late']: item.index };
       // The user has chosen a reminder's time, so only a pause silences it.
-      const isWanted = isReminder ? !preferences.isPaused : preferences.calls(conversation, message);
+      const isWanted = isReminder ? !preferences.isPausedIn(conversation) : preferences.calls(conversation, message);
       if (isWanted && !this.#isObsolete(subject)) {
         const title = (isReminder ? '⏰ ' : '') + this.#titleOf(conversation, message);
         this.#tray.show(title, bodyOf(message, this.#tray), subject, this.#callOf(conversation, message, subject));
       }
     }
+  }
+
+  /** Shows a message whatever the hour is. It has the subject of its push, so only one of the two rings. @param {ChatEvent} signal @returns {Promise<void>} */
+  async #notifyAnyway({ user: from, target, channel, at }) {
+    const { connection, people, store, user } = this.#client;
+    const conversation = store.get(channel ? `#${channel}` : `@${from}`);
+    const asking = connection.ask('lookup', { targets: [target] }).catch(() => undefined);
+    const learning = people.learn([from]);
+    if (learning) await within(learning, NAME_PATIENCE);
+    const found = (await asking)?.messages[0];
+    if (!found || found.message === null) return;
+    const message = { ...found, from, text: found.message };
+    const plain = { route: routeTo(conversation.id, { thread: found.reply_to }), index: target, user };
+    // The author may insist on a message that was read.
+    const isInSight = () => store.shown === conversation.id && store.attentive;
+    this.#urgent.set(at, this.#isObsolete(plain) ? isInSight : () => this.#isObsolete(plain));
+    const subject = { route: `#/m/${found.link}`, index: at, user, late: target };
+    const call = { ...this.#callOf(conversation, message, subject), isOver: () => this.#isObsolete(subject) };
+    this.#tray.show(`❗ ${this.#titleOf(conversation, message)}`, bodyOf(message, this.#tray), subject, call);
   }
 
   /** @param {import('./store.js').Conversation} conversation @param {ChatEvent} message @returns {string} */
@@ -210,7 +237,7 @@ export class Notifier {
   /** @param {import('./store.js').Conversation} conversation @param {ChatEvent} message @param {Subject} subject @returns {Call} */
   #callOf(conversation, message, subject) {
     const client = this.#client;
-    const isSilenced = () => client.preferences.isPaused || (!subject.reminder && client.isMuted(conversation));
+    const isSilenced = () => client.preferences.isPausedIn(conversation) || (!subject.reminder && client.isMuted(conversation));
     return {
       key: keyOf(subject.index, message),
       message: message.index,
@@ -238,7 +265,10 @@ export class Notifier {
   #isObsolete(subject) {
     const { route, index, user } = subject;
     if (user !== this.#client.user) return true;
-    if (subject.reminder || subject.late) return this.#lateCalls.isOver(subject);
+    const isUrgentOver = this.#urgent.get(index);
+    if (isUrgentOver) return isUrgentOver();
+    // The counts do not list a `notify_anyway`, whose signal the page may have missed. So its push stays while its message is unread.
+    if (subject.reminder || subject.late) return this.#lateCalls.isOver(subject) && !(subject.late && this.#isListedUnread(subject.late));
     const { id = '', panel } = placeOfAddress(route) ?? {};
     const conversation = this.#client.store.find(id);
     if (!conversation) return false;
@@ -246,6 +276,12 @@ export class Notifier {
     // A reply that was also sent to the conversation may be counted there.
     const isUnread = (!!counter && mayCount(counter, index)) || conversation.newest.some((message) => message.index === index);
     return (counter?.read ?? 0) >= index || (conversation.counted >= index && !isUnread);
+  }
+
+  /** @param {number} index of a message @returns {boolean} */
+  #isListedUnread(index) {
+    const counters = [...this.#client.store.conversations.values()].flatMap((conversation) => [conversation, ...conversation.threads.values()]);
+    return counters.some(({ newest }) => newest.some((message) => message.index === index));
   }
 }
 

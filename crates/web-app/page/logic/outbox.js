@@ -12,6 +12,7 @@ import { isSameAction, matterOf, undoOf } from './undoing.js';
  * @property {string} [follows]  The chat's time of the last message that the page had in the conversation.
  * @property {number} [thread]  The thread that it follows, or in which it marks something as read or unread.
  * @property {import('./undoing.js').Action} [undo]  Brings back the state before it, where that does not follow from the request.
+ * @property {import('./scheduled/recurrence.js').Recurrence | null} [repeat]  The rule that a `schedule` or a `save` gets once it is stored. Null ends one.
  * @property {boolean} [hasWaited]  Whether there was no connection.
  * @property {boolean} [isUnlessSaved]  Whether it is needless if the message is saved already.
  * @property {{read: number, unread: number, mentions: number}} [before]  The counts before a mark.
@@ -191,6 +192,10 @@ export class Outbox {
     const edit = { request_id: `${request_id}-edit`, channel, dst, target: index, message: correction };
     const seen = expecting({ id: expect?.id, private: expect?.private, revision: index });
     if (correction !== message) this.add('edit', { ...edit, ...seen }, { undo: { service: 'edit', target: index, message } });
+    if (write.repeat !== undefined) {
+      const target = write.request.service === 'schedule' ? index : write.request.target;
+      this.add('repeat', { request_id: `${request_id}-repeat`, channel, dst, target, rule: write.repeat }, { written: write.written, hasWaited: write.hasWaited });
+    }
     this.remove(write);
   }
 
@@ -223,9 +228,9 @@ export class Outbox {
    * @param {Write} write @param {string} [request_id] with it, the write keeps its place in the order
    */
   retry(write, request_id) {
-    const { request: { service, ...keys }, uploads, link, fingerprint, follows, thread, undo, before, marked, written } = write;
+    const { request: { service, ...keys }, uploads, link, fingerprint, follows, thread, undo, repeat, before, marked, written } = write;
     this.remove(write);
-    const details = { uploads, link, fingerprint, follows, thread, undo, before, marked, ...(request_id && { written }) };
+    const details = { uploads, link, fingerprint, follows, thread, undo, repeat, before, marked, ...(request_id && { written }) };
     this.add(service, { ...keys, request_id: request_id ?? newId() }, details);
   }
 

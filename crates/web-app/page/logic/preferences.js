@@ -11,7 +11,8 @@ import { isCounted } from './unread.js';
 /** Monday is day 1. @typedef {{time_zone: string, days: number[], start: string, end: string}} WorkingHours */
 /**
  * @typedef {{conversations: {channel?: string, with?: string, level: Level}[], paused: boolean, paused_until?: string,
- *   working_hours?: WorkingHours, off_hours?: boolean, hours_change_at?: string, default_level?: Level, keywords?: string[]}} Known
+ *   working_hours?: WorkingHours, off_hours?: boolean, hours_change_at?: string, default_level?: Level, keywords?: string[],
+ *   any_hour?: {channel?: string, with?: string}[], forbids_notify_anyway?: boolean}} Known
  */
 
 /** The minimum time between two requests, in milliseconds. */
@@ -41,6 +42,8 @@ export class Preferences {
   #known;
   /** @type {Map<Conversation, {level: Level}>} */
   #levels;
+  /** @type {Map<Conversation, object>} */
+  #anyHour;
   /** The latest change of the keywords, whether it succeeds or not. @type {Promise<unknown>} */
   #keywordChange = Promise.resolve();
   #client;
@@ -50,6 +53,7 @@ export class Preferences {
     this.#client = client;
     this.#known = client.drawer.get('preferences') ?? { conversations: [], paused: false };
     this.#levels = byConversation(client.store, this.#known.conversations);
+    this.#anyHour = byConversation(client.store, this.#known.any_hour ?? []);
     this.keywords = new Keywords(this.#known.keywords);
     /** @type {Arrangement} */
     this.arrangement = new Arrangement(client);
@@ -114,6 +118,31 @@ export class Preferences {
     return Date.parse(hours_change_at) <= Date.now() ? !off_hours : off_hours;
   }
 
+  /** The conversations that pass a pause and the working hours. @returns {Conversation[]} */
+  get anyHourConversations() {
+    return [...this.#anyHour.keys()];
+  }
+
+  /** @param {Conversation} conversation @returns {boolean} */
+  ringsAtAnyHour(conversation) {
+    return this.#anyHour.has(conversation);
+  }
+
+  /** @param {Conversation} conversation @returns {boolean} */
+  isPausedIn(conversation) {
+    return this.isPaused && !this.ringsAtAnyHour(conversation);
+  }
+
+  /** Whether a pause or the working hours keep a conversation from notifying now. @param {Conversation} conversation @returns {boolean} */
+  isSilencedIn(conversation) {
+    return (this.isPaused || this.isOffHours) && !this.ringsAtAnyHour(conversation);
+  }
+
+  /** @returns {boolean} */
+  get allowsNotifyAnyway() {
+    return !this.#known.forbids_notify_anyway;
+  }
+
   /**
    * Whether a message notifies the user, by the same rules as the servidor's pushes.
    * @param {Conversation} conversation @param {ChatEvent} message @returns {boolean}
@@ -121,10 +150,10 @@ export class Preferences {
   calls(conversation, { index, from, text, tree, mentions, mentions_all, reply_to, also_to_channel }) {
     const { user, handles } = this.#client;
     const level = this.levelOf(conversation);
-    if (level === 'none' || this.isPaused) return false;
+    if (level === 'none' || this.isPausedIn(conversation)) return false;
     // The user has chosen a reminder's time, so working hours do not silence it.
     if (from === user) return isReminder(conversation, user, mentions);
-    if (this.isOffHours) return false;
+    if (this.isSilencedIn(conversation)) return false;
     const counter = reply_to ? conversation.threads.get(reply_to) : conversation;
     if (handles.callsUser(mentions) || this.#isCountedMention(counter, index, { text, tree, mentions })) return true;
     if ((!reply_to || also_to_channel) && (level === 'all' || mentions_all)) return true;
@@ -150,6 +179,16 @@ export class Preferences {
   /** @param {WorkingHours} [hours] without them, every hour notifies @returns {Promise<void>} */
   setWorkingHours(hours) {
     return this.#change('working_hours', hours ?? {});
+  }
+
+  /** @param {Conversation} conversation @param {boolean} isOn @returns {Promise<void>} */
+  setAnyHour(conversation, isOn) {
+    return this.#change('any_hour', { ...placeOf(conversation), remove: !isOn });
+  }
+
+  /** @param {boolean} allowed @returns {Promise<void>} */
+  allowNotifyAnyway(allowed) {
+    return this.#change('allow_notify_anyway', { allowed });
   }
 
   /** @param {Conversation} conversation @param {Level | 'default'} level @returns {Promise<void>} */
@@ -204,7 +243,8 @@ export class Preferences {
     try {
       const answer = await client.connection.ask('full_preferences');
       const { conversations = [], paused = false, paused_until, working_hours, off_hours, hours_change_at, default_level, keywords } = answer;
-      this.#known = { conversations, paused, paused_until, working_hours, off_hours, hours_change_at, default_level, keywords };
+      const { any_hour, forbids_notify_anyway } = answer;
+      this.#known = { conversations, paused, paused_until, working_hours, off_hours, hours_change_at, default_level, keywords, any_hour, forbids_notify_anyway };
     } catch {
       setTimeout(this.#refresh, RETRY);
       return;
@@ -213,6 +253,7 @@ export class Preferences {
     client.drawer.set('preferences', this.#known);
     const { conversations, paused_until, hours_change_at } = this.#known;
     this.#levels = byConversation(client.store, conversations);
+    this.#anyHour = byConversation(client.store, this.#known.any_hour ?? []);
     this.keywords = new Keywords(this.#known.keywords);
     this.#redrawAt([paused_until, hours_change_at]);
     // If this device's clock is ahead of the chat's, the answer names a time that has passed.

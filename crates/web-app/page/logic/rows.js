@@ -1,4 +1,4 @@
-import { hasContent } from './entry.js';
+import { hasContent, isStatus } from './entry.js';
 
 /** @typedef {import('./entry.js').Entry} Entry */
 /** @typedef {import('./bots/ephemerals.js').Ephemeral} Ephemeral */
@@ -91,7 +91,7 @@ export function rowsOf(entries, { line = null, thread, isApart, hasDates, hasEnd
       day = date.toDateString();
       separate({ key: `day ${day}`, type: 'day', date, hasMenu: hasDates });
     }
-    if (drawsLine && line !== null && index > line && !service) {
+    if (drawsLine && line !== null && index > line && !service && !entry.quiet) {
       separate({ key: 'line', type: 'line' });
       drawsLine = false;
     }
@@ -102,7 +102,8 @@ export function rowsOf(entries, { line = null, thread, isApart, hasDates, hasEnd
     else if (service) separate({ key: String(index), type: 'event', entry });
     else if (index === editing && hasContent(entry)) separate({ key: `editor ${index}`, type: 'editor' });
     else {
-      const first = group?.from !== from || !group.bot !== !entry.bot || (!thread && group.reply_to !== entry.reply_to)
+      // Each alert has its own time and its own thread.
+      const first = group?.from !== from || (!thread && isStatus(entry)) || !group.bot !== !entry.bot || (!thread && group.reply_to !== entry.reply_to)
         || isLater(date, new Date(group.timestamp));
       if (first && (item || !isApart)) group = entry;
       const counts = thread ? { replies: 0, unread: 0 } : { replies, unread };

@@ -2,7 +2,8 @@
 import { throttle } from './throttle.js';
 
 /** @typedef {import('./client.js').Client} Client */
-/** What is known of a saved message. `remindAt` is RFC 3339. @typedef {{remindAt?: string}} Saving */
+/** @typedef {import('./scheduled/recurrence.js').Recurrence} Recurrence */
+/** What is known of a saved message. `remindAt` is RFC 3339. @typedef {{remindAt?: string, repeats?: Recurrence}} Saving */
 
 /** Only whole messages say when they are due, so few are fetched at a time, and only where one is shown. */
 const PAGE = 10;
@@ -30,8 +31,10 @@ export class SavedMessages {
     if (event === 'restored') this.#saved.clear();
     // All counts are read again after a gap, in which a signal may have been lost.
     this.#isOutdated ||= ['marks_changed', 'unread', 'restored'].includes(event);
+    // Only the chat knows whether the rule was accepted.
+    this.#isOutdated ||= write?.request.service === 'repeat';
     if (write?.request.service !== 'save' || outcome !== 'stored') return;
-    const saving = savingAfter(write);
+    const saving = savingAfter(write, this.#saved.get(write.request.target));
     if (saving) this.#saved.set(write.request.target, saving);
     else this.#saved.delete(write.request.target);
     // The signal that updates the lists may be lost.
@@ -47,20 +50,21 @@ export class SavedMessages {
     if (saving && !this.#current.has(index)) this.#wanted.add(index);
     if (this.#isOutdated || this.#wanted.size) this.#load();
     const waiting = this.#client.connection.outbox.writes.findLast(({ request, failure }) => request.target === index && request.service === 'save' && !failure);
-    return waiting ? savingAfter(waiting) : saving;
+    return waiting ? savingAfter(waiting, saving) : saving;
   }
 
   /**
    * Saves a message, sets or removes its reminder, or takes it out of the list.
-   * @param {import('./entry.js').Entry} entry @param {{remove?: boolean, remind_at?: string}} keys @param {() => void} confirm
+   * @param {import('./entry.js').Entry} entry @param {{remove?: boolean, remind_at?: string, repeat?: Recurrence | null}} keys
+   * @param {() => void} confirm
    */
-  change({ id, index: target, link, listing }, keys, confirm) {
+  change({ id, index: target, link, listing }, { repeat, ...keys }, confirm) {
     const known = this.of(target);
     const remind_at = known?.remindAt ?? listing?.remind_at;
     const isSaved = !!(known || remind_at || keys.remove);
     const undo = isSaved ? { service: 'save', target, remind_at } : { service: 'save', target, remove: true };
     const isUnlessSaved = !isSaved && !keys.remind_at;
-    this.#client.actions.add(id, { service: 'save', target, ...keys }, { link, undo, isUnlessSaved }, confirm);
+    this.#client.actions.add(id, { service: 'save', target, ...keys }, { link, undo, isUnlessSaved, repeat }, confirm);
   }
 
   /** What the account has reported, for the device's copy. @returns {[number, Saving][]} */
@@ -88,8 +92,8 @@ export class SavedMessages {
     if (!isFirstPage) this.#current.add(newest);
     if (!page) return;
     if (isFirstPage) this.#adoptAll(page.all ?? []);
-    for (const { index, remind_at } of page.messages) {
-      this.#saved.set(index, { remindAt: remind_at });
+    for (const { index, remind_at, repeats } of page.messages) {
+      this.#saved.set(index, { remindAt: remind_at, ...(repeats && { repeats }) });
       this.#current.add(index);
       this.#wanted.delete(index);
     }
@@ -104,5 +108,8 @@ export class SavedMessages {
   }
 }
 
-/** @param {import('./outbox.js').Write} write @returns {Saving | undefined} */
-const savingAfter = ({ request: { remove, remind_at } }) => (remove ? undefined : { remindAt: remind_at });
+/** Another time keeps the rule. @param {import('./outbox.js').Write} write @param {Saving} [before] @returns {Saving | undefined} */
+function savingAfter({ request: { remove, remind_at }, repeat }, before) {
+  const repeats = remind_at && (repeat === undefined ? before?.repeats : repeat);
+  return remove ? undefined : { remindAt: remind_at, ...(repeats && { repeats }) };
+}

@@ -304,10 +304,11 @@ export class Store {
   }
 
   /** @param {Conversation} conversation @param {ChatEvent} message @returns {boolean} whether the user has not seen it */
-  #hearMessage(conversation, { index, from, reply_to, also_to_channel, mentions }) {
+  #hearMessage(conversation, { index, from, reply_to, also_to_channel, mentions, quiet }) {
     const isOwn = from === this.user && !isReminder(conversation, this.user, mentions);
     const [isInFeed, counter] = [!reply_to || also_to_channel, counterOf(conversation, reply_to)];
     if (isInFeed) conversation.last = Math.max(conversation.last, index);
+    if (quiet) return false;
     if (!isOwn) counter.last = Math.max(counter.last, index);
     return !isOwn && index > counter.read && !(isInFeed && this.attentive && conversation.id === this.shown);
   }

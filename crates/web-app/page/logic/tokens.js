@@ -1,7 +1,20 @@
 /** Recognizes tokens in texts, and writes the addresses and commands that use them. */
 import { shellWord } from './addresses.js';
 
-/** A token or a hook, as the service `tokens` reports it. @typedef {{id: number, name: string, user: string, created: string, bot?: boolean, channel?: string}} Token */
+/** `expect_every` is in seconds. @typedef {{notify?: string[], expect_every?: number, language: string, silent?: boolean}} HookSettings */
+/**
+ * A token or a hook, as the service `tokens` reports it.
+ * @typedef {{id: number, name: string, user: string, created: string, bot?: boolean, channel?: string, settings?: HookSettings}} Token
+ */
+
+/** The seconds of each unit for the pause between a hook's calls, the largest first. @type {Record<string, number>} */
+export const PAUSE_UNITS = { day: 86_400, hour: 3600, minute: 60, second: 1 };
+
+/** A pause in the largest unit that leaves no rest. @param {number} seconds @returns {{count: number, unit: string}} */
+export function splitPause(seconds) {
+  const [unit, size] = Object.entries(PAUSE_UNITS).find(([, one]) => seconds % one === 0) ?? ['second', 1];
+  return { count: seconds / size, unit };
+}
 
 /** Whether a text contains the token of an account or a hook. @param {string} text @returns {boolean} */
 export const holdsToken = (text) => /(papo|hook)\\?_[\da-f]{40}/i.test(text);

@@ -16,10 +16,12 @@ import logins from './logins/en.js';
 import mail from './mail/en.js';
 import names from './names/en.js';
 import notifications from './notifications/en.js';
+import onCall from './on-call/en.js';
 import polls from './polls/en.js';
 import previews from './previews/en.js';
 import reading from './reading/en.js';
 import recovery from './recovery/en.js';
+import repeats from './repeats/en.js';
 import retention from './retention/en.js';
 import scheduled from './scheduled/en.js';
 import search from './search/en.js';
@@ -57,6 +59,8 @@ const errors = {
   ...handles.refusals,
   ...mail.refusals,
   ...scheduled.refusals,
+  ...repeats.refusals,
+  ...onCall.refusals,
   ...search.refusals,
   ...logins.refusals,
   ...setup.refusals,
@@ -134,6 +138,8 @@ export default {
   forms,
   previews,
   scheduled,
+  repeats,
+  onCall,
   everyday,
   files,
   notifications,

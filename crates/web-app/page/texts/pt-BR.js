@@ -16,10 +16,12 @@ import logins from './logins/pt-BR.js';
 import mail from './mail/pt-BR.js';
 import names from './names/pt-BR.js';
 import notifications from './notifications/pt-BR.js';
+import onCall from './on-call/pt-BR.js';
 import polls from './polls/pt-BR.js';
 import previews from './previews/pt-BR.js';
 import reading from './reading/pt-BR.js';
 import recovery from './recovery/pt-BR.js';
+import repeats from './repeats/pt-BR.js';
 import retention from './retention/pt-BR.js';
 import scheduled from './scheduled/pt-BR.js';
 import search from './search/pt-BR.js';
@@ -57,6 +59,8 @@ const errors = {
   ...handles.refusals,
   ...mail.refusals,
   ...scheduled.refusals,
+  ...repeats.refusals,
+  ...onCall.refusals,
   ...search.refusals,
   ...logins.refusals,
   ...setup.refusals,
@@ -132,6 +136,8 @@ export default {
   forms,
   previews,
   scheduled,
+  repeats,
+  onCall,
   everyday,
   files,
   notifications,

@@ -7,6 +7,7 @@ import { row, rowList } from '../../parts/row.js';
 import { TOKENS } from '../../route.js';
 import { t } from '../../settings.js';
 import { botsSection } from '../bots.js';
+import { silentTag } from '../hook-settings.js';
 import { hooksSection } from '../hooks.js';
 import { momentText } from '../page.js';
 import { pickChannel } from '../pickers.js';
@@ -34,9 +35,10 @@ class Webhooks extends SecretsView {
   }
 
   /** @param {string} channel @param {Token} hook @returns {HTMLElement} */
-  #drawRow(channel, { name, created, by }) {
+  #drawRow(channel, hook) {
+    const { name, created, by } = hook;
     const origin = t.tokens.created(momentText(created), by && this.client.people.inSentence(by));
-    const look = { title: name, detail: `#${isolate(channel)} · ${origin}`, end: icon('forward') };
+    const look = { title: name, tags: silentTag(hook), detail: `#${isolate(channel)} · ${origin}`, end: icon('forward') };
     return row({ ...look, symbol: 'link', press: () => this.#open(channel) }, { 'data-hook': name, 'aria-haspopup': 'dialog' });
   }
 

@@ -1,9 +1,11 @@
 /** What scheduling adds to the field for new messages. */
 import { button, h, icon, iconButton, redraw } from '../../dom.js';
 import { explain } from '../../logic/actions.js';
+import { draftOf } from '../../logic/files/held.js';
 import { t } from '../../settings.js';
 import { listButton } from './list.js';
-import { chooseTime, whenText } from './time-choice.js';
+import { chooseTime } from './send-later.js';
+import { whenText } from './time-choice.js';
 
 /** @typedef {import('../sending.js').Destination} Destination */
 /** @typedef {import('../../logic/outbox.js').Write} Write */
@@ -35,12 +37,16 @@ function drawUnconfirmed({ client }, write) {
 export class Scheduling {
   button = iconButton('clock', texts.later, () => this.#choose(), { name: 'schedule', 'aria-haspopup': 'dialog' });
   notes = h('div', { class: 'schedule-notes', role: 'status' });
+  /** Whether the notes offer to send in the recipient's working hours. */
+  isOffering = false;
+  /** @type {Destination | undefined} */
+  #destination;
   /** When the recipient's working hours begin, if they are outside them. @type {Date | undefined} */
   #offUntil;
   #fetchedAt = 0;
   #submit;
 
-  /** @param {(at: Date) => unknown} submit schedules what is in the field */
+  /** @param {(timing: import('../../logic/scheduled/recurrence.js').Timing) => unknown} submit schedules what is in the field */
   constructor(submit) {
     this.#submit = submit;
   }
@@ -48,27 +54,32 @@ export class Scheduling {
   /** @param {Destination} destination @param {boolean} hasMessage whether the field has a new message */
   update(destination, hasMessage) {
     const { client, conversation, thread } = destination;
+    this.#destination = destination;
     this.button.toggleAttribute('disabled', !hasMessage);
     if (hasMessage) this.#fetchHours(destination);
     const waiting = client.scheduled.waitingIn(conversation, thread);
     const unconfirmed = client.writes(conversation).filter(({ request }) => request.service === 'schedule' && request.reply_to === thread);
+    const offer = hasMessage && this.#drawOffer(destination);
+    this.isOffering = !!offer;
     redraw(this.notes,
       waiting.length > 0 && line('clock', texts.waiting(waiting.length, whenText(waiting[0].at)), listButton(client)),
       unconfirmed.map((write) => drawUnconfirmed(destination, write)),
-      hasMessage && this.#drawOffer(destination));
+      offer);
   }
 
   /** @returns {Promise<void>} */
   async #choose() {
-    const at = await chooseTime(this.button);
-    if (at) this.#submit(at);
+    if (!this.#destination) return;
+    const { client, conversation, thread } = this.#destination;
+    const timing = await chooseTime(client, this.button, client.uploads.inDraft(draftOf(conversation.id, thread)).length > 0);
+    if (timing) this.#submit(timing);
   }
 
   /** @param {Destination} destination @returns {HTMLElement | false} */
   #drawOffer({ client, conversation }) {
     const at = this.#offUntil;
     if (!at || at.getTime() <= Date.now()) return false;
-    const accept = button(texts.sendAt(whenText(at)), () => this.#submit(at), 'link', { name: 'send-in-hours' });
+    const accept = button(texts.sendAt(whenText(at)), () => this.#submit({ at }), 'link', { name: 'send-in-hours' });
     return line('bellOff', texts.offHours(client.people.inSentence(conversation.name)), accept);
   }
 

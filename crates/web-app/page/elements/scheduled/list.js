@@ -13,6 +13,7 @@ import { emptyState } from '../page.js';
 import { copySource } from '../source.js';
 import { View } from '../view.js';
 import { editScheduled, explainChange } from './editor.js';
+import { ruleText } from './rule-text.js';
 import { whenText } from './time-choice.js';
 
 /** @typedef {import('../../logic/client.js').Client} Client */
@@ -28,7 +29,8 @@ const excerptOf = ({ message, files }) => h('blockquote', { class: 'excerpt' }, 
 
 /** Asks first, because the rows move under the pointer when one of them is sent. @param {Client} client @param {Scheduled} scheduled @returns {Promise<void>} */
 async function sendNow(client, scheduled) {
-  if (!(await confirm({ title: texts.nowTitle, action: texts.now, isSafe: true }, excerptOf(scheduled)))) return;
+  const text = scheduled.repeats && t.repeats.goesOn;
+  if (!(await confirm({ title: texts.nowTitle, text, action: texts.now, isSafe: true }, excerptOf(scheduled)))) return;
   await client.scheduled.change(scheduled, { now: true }).catch(explainChange(scheduled));
 }
 
@@ -38,9 +40,15 @@ async function withdraw(client, scheduled) {
   await client.scheduled.withdraw(scheduled).catch(explain({ no_such_message: texts.gone }));
 }
 
+/** @param {Client} client @param {Scheduled} scheduled @returns {Promise<void>} */
+async function stopRepeating(client, scheduled) {
+  await client.scheduled.stopRepeating(scheduled).catch(explain({ no_such_message: texts.gone }));
+  client.notice(() => t.repeats.stopped);
+}
+
 /** @param {Client} client @param {Scheduled} scheduled @returns {HTMLElement} */
 function drawItem(client, scheduled) {
-  const { index, message, at, reply_to: thread, files = [], refused } = scheduled;
+  const { index, message, at, reply_to: thread, files = [], refused, repeats } = scheduled;
   const conversation = client.scheduled.conversationOf(scheduled);
   const place = thread ? t.waiting.inThread(labelOf(conversation)) : labelOf(conversation);
   const id = `scheduled-${index}`;
@@ -50,13 +58,16 @@ function drawItem(client, scheduled) {
     icon(refused ? 'alert' : 'clock'),
     h('div', { id },
       h('p', { class: 'what' }, h('strong', null, whenText(at)), h('a', { class: 'name', href: routeTo(conversation.id, { thread }) }, place)),
+      repeats && h('p', { class: 'hint' }, ruleText(repeats)),
       message && h('p', { class: 'text-of', dir: 'auto' }, message),
       files.length > 0 && h('p', { class: 'hint' }, summaryOf('', files)),
       refused && h('p', { class: 'failure' }, whyReturned(refused))),
     h('div', { class: 'waiting-choices' },
       refused && message && choice('copy', t.content.copySource, () => copySource(client, { text: message })),
+      refused && repeats && choice('resume', t.repeats.resume, () => client.attempt(client.scheduled.resume(scheduled, repeats).catch(explainChange(scheduled)))),
       choice('change', texts.change, () => editScheduled(client, scheduled)),
       choice('now', texts.now, () => client.attempt(sendNow(client, scheduled))),
+      !refused && repeats && choice('stop-repeating', t.repeats.stop, () => client.attempt(stopRepeating(client, scheduled))),
       choice('withdraw', texts.withdraw, () => client.attempt(withdraw(client, scheduled)))));
 }
 

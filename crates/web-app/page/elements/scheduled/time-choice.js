@@ -1,14 +1,11 @@
 /** Lets the user choose when a message is sent. */
 import { h } from '../../dom.js';
-import { momentsAt, needsDate, presetsAt } from '../../logic/scheduled/times.js';
-import { field, form, localValue } from '../../parts/forms.js';
-import { openPopover } from '../../parts/popover.js';
-import { row } from '../../parts/row.js';
+import { momentsAt, needsDate } from '../../logic/scheduled/times.js';
+import { field, localValue } from '../../parts/forms.js';
 import { t } from '../../settings.js';
 import { timeFormat } from '../../time.js';
 import { complaint } from '../complaint.js';
 
-const WIDTH = 340;
 const texts = t.scheduled;
 
 const CLOCK = /** @type {const} */ ({ weekday: 'short', hour: 'numeric', minute: '2-digit' });
@@ -47,23 +44,4 @@ export function timeField(first) {
   input.addEventListener('input', describe);
   describe();
   return { element: field(texts.time, input, hint), read };
-}
-
-/** @param {Element} anchor @returns {Promise<Date | undefined>} nothing if the user cancels */
-export function chooseTime(anchor) {
-  /** @type {Date | undefined} */
-  let chosen;
-  const choose = (/** @type {Date} */ at) => {
-    chosen = at;
-    popover.close();
-  };
-  const presets = presetsAt(new Date());
-  const rows = presets.map(({ name, at }, n) => {
-    const end = h('span', { class: 'hint' }, presetText(at));
-    return row({ title: texts.presets[name], end, press: () => choose(at) }, { name, autofocus: n === 0 });
-  });
-  const time = timeField(presets[1].at);
-  const popover = openPopover(anchor, { title: texts.later, width: WIDTH }, h('div', { class: 'menu' }, rows),
-    form(async () => choose(time.read()), time.element, h('div', { class: 'buttons' }, h('button', { class: 'primary' }, texts.schedule))));
-  return new Promise((resolve) => popover.addEventListener('close', () => resolve(chosen)));
 }

@@ -60,7 +60,7 @@ export class Calls {
     const client = this.#client;
     return [...this.#running.values()].filter(({ call, conversation, ringing, heardAt }) => {
       const rings = ringing.includes(client.user) && !this.#answered.has(call) && Date.now() - heardAt < SILENCE;
-      return rings && !client.isMuted(conversation) && !client.preferences.isPaused && !client.preferences.isOffHours;
+      return rings && !client.isMuted(conversation) && !client.preferences.isSilencedIn(conversation);
     });
   }
 

@@ -20,7 +20,7 @@ function callOf(client, entry) {
   const { index, id, own, reply_to } = entry;
   const isCounted = inbox.calls.includes(index);
   if (markers.reminders.includes(index)) return 'reminder';
-  if (own && !isCounted) return undefined;
+  if (entry.quiet || (own && !isCounted)) return undefined;
   // In a thread, only a name calls somebody.
   if (isMention(reply_to ? { ...entry, mentions_all: false } : entry, client)) return 'mention';
   if (reply_to) return isCounted || inbox.threads.get(reply_to)?.following ? 'reply' : undefined;

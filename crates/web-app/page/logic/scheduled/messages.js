@@ -1,10 +1,12 @@
 import { refresher } from '../refresher.js';
+import { nextTime } from './recurrence.js';
 
 /** @typedef {import('../store.js').Conversation} Conversation */
+/** @typedef {import('./recurrence.js').Recurrence} Recurrence */
 /**
  * As the service `scheduled` reports it.
  * @typedef {{index: number, channel?: string, dst?: string, message: string, at: string, reply_to?: number, also_to_channel?: boolean,
- *   files?: import('../files/display.js').FileInfo[], refused?: string}} Scheduled
+ *   files?: import('../files/display.js').FileInfo[], refused?: string, repeats?: Recurrence}} Scheduled
  */
 
 /**
@@ -42,23 +44,38 @@ export class ScheduledMessages {
   hear({ event, write }) {
     if (event === 'restored') this.all = [];
     // A signal may be lost, so the answer to the user's own write counts too.
-    if (['schedule', 'unschedule'].includes(write?.request.service)) this.refresh();
+    if (['schedule', 'unschedule', 'repeat'].includes(write?.request.service)) this.refresh();
   }
 
-  /** @param {Scheduled} scheduled @param {{message?: string, at?: string, now?: boolean}} changes @returns {Promise<void>} */
-  change({ index, channel, dst, message, at, reply_to, also_to_channel, files = [] }, changes) {
+  /**
+   * @param {Scheduled} scheduled @param {{message?: string, at?: string, now?: boolean}} changes
+   * @param {Recurrence | null} [rule] replaces its rule; null ends that @returns {Promise<void>}
+   */
+  async change({ index, channel, dst, message, at, reply_to, also_to_channel, files = [] }, changes, rule) {
     const keys = { channel, dst, message, at, reply_to, also_to_channel, files: files.map(({ id }) => id) };
-    return this.#request('schedule', { target: index, ...keys, ...changes });
+    const target = await this.#request('schedule', { target: index, ...keys, ...changes });
+    // The message has changed by now, so its rule must follow even if the connection is lost.
+    if (rule !== undefined) this.#client.connection.write('repeat', { channel, dst, target, rule });
+  }
+
+  /** Lets a returned message wait for the next time of its rule. @param {Scheduled} scheduled @param {Recurrence} rule @returns {Promise<void>} */
+  resume(scheduled, rule) {
+    return this.change(scheduled, { at: nextTime(rule, Date.now()).toISOString() });
+  }
+
+  /** Its next time stays. @param {Scheduled} scheduled @returns {Promise<void>} */
+  async stopRepeating({ index }) {
+    await this.#request('repeat', { target: index });
   }
 
   /** @param {Scheduled} scheduled @returns {Promise<void>} */
-  withdraw({ index }) {
-    return this.#request('unschedule', { target: index });
+  async withdraw({ index }) {
+    await this.#request('unschedule', { target: index });
   }
 
-  /** @param {string} service @param {object} keys @returns {Promise<void>} */
+  /** @param {string} service @param {object} keys @returns {Promise<number>} the write's index */
   async #request(service, keys) {
-    await this.#client.connection.ask(service, keys).finally(this.refresh);
+    return (await this.#client.connection.ask(service, keys).finally(this.refresh)).index;
   }
 
   /** @returns {Promise<void>} */

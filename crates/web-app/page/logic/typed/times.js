@@ -2,7 +2,7 @@
 import { fold } from '../text.js';
 
 /** The hour of a day that is named without a time. */
-const MORNING = 9;
+export const MORNING = 9;
 /** "At 3" is in the afternoon, and so is every hour up to this one. */
 const LAST_AFTERNOON_HOUR = 6;
 /** "Tonight at 1" is after midnight, and so is every hour up to this one. */
@@ -56,15 +56,18 @@ const MONTH_FIRST = whole(String.raw`(?<month>\d\d?)/(?<day>\d\d?)${YEAR}`);
 const TIME_WORD = [anyOf(NEAR_DAYS), anyOf(WEEKDAYS), 'week(?:end)?s?|semanas?|months?|mes(?:es)?|years?|anos?|yesterday|ontem|que vem',
   String.raw`(?:${anyOf(MONTHS)}|at|as|dia) \d+|\d+ (?:of |de )?(?:${anyOf(MONTHS)})|\d+(?:st|nd|rd|th|h| ?[ap]m)|\d+[/:-]\d+`].join('|');
 const TIME_HINT = new RegExp(`\\b(?:${TIME_WORD})\\b(?!['’])|\\b(?:before|after|last|for|of|by|until|antes|depois|de|para|ate)$`);
-const PERIOD = `${anyOf(WEEKDAYS)}|${anyOf(HOURS)}|${anyOf(UNITS)}|weekday|weekend|month|mes|year|ano`;
+const PERIOD = `${anyOf(WEEKDAYS)}|${anyOf(HOURS)}|${anyOf(UNITS)}|week ?day|work(?:ing )?day|weekend|month|mes|meses|year|ano`;
 const REPETITION = new RegExp(String.raw`\b(?:every ?|each |tod[ao]s? (?:[ao]s )?|a cada )(?:other |\d+ ?)?(?:${PERIOD})s?\b`);
 
 /** @param {string} text @returns {string} */
-const plain = (text) => fold(text).replace(/[,.!](?!\d|m)/g, ' ').replace(/\s+/g, ' ').trim();
+export const plain = (text) => fold(text).replace(/[,.!](?!\d|m)/g, ' ').replace(/\s+/g, ' ').trim();
 /** @param {Date} day @param {number} days @returns {Date} the start of a later day */
 const daysAfter = (day, days) => new Date(day.getFullYear(), day.getMonth(), day.getDate() + days);
 /** @param {Date} day @param {number} minutes @returns {Date} */
 const timeOn = (day, minutes) => new Date(day.getFullYear(), day.getMonth(), day.getDate(), 0, minutes);
+
+/** @param {string} word @returns {number | undefined} the weekday that it names, from 1 for Monday */
+export const weekdayIn = (word) => (whole(anyOf(WEEKDAYS)).test(word) ? numberOf(WEEKDAYS, word) || 7 : undefined);
 
 /** Whether a text seems to name a day or a time. @param {string} text @returns {boolean} */
 export const hintsAtTime = (text) => TIME_HINT.test(plain(text));
@@ -91,7 +94,7 @@ function secondsOf(text) {
 export const delayOf = (text) => secondsOf(FROM_NOW.exec(plain(text))?.[1] ?? '');
 
 /** @param {string} words @param {boolean} followsDay @returns {number[] | undefined} the minutes of the day that may be meant, the likeliest first */
-function minutesOf(words, followsDay) {
+export function minutesOf(words, followsDay) {
   const [, preposition, part] = PART_OF_DAY.exec(words) ?? [];
   if (part) return preposition || followsDay ? [numberOf(HOURS, part) * 60] : undefined;
   const [, at, digits, minute, unit, half] = CLOCK.exec(words) ?? [];

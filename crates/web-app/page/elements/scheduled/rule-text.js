@@ -1,0 +1,23 @@
+import { deviceZone } from '../../logic/scheduled/recurrence.js';
+import { dayName, WEEK } from '../../parts/weekdays.js';
+import { t } from '../../settings.js';
+
+const texts = t.repeats;
+
+/** @param {import('../../logic/scheduled/recurrence.js').Days} days @returns {string} */
+function daysText({ weekdays = [], day_of_month }) {
+  if (day_of_month) return texts.monthly(day_of_month);
+  if (weekdays.length === WEEK.length) return texts.everyDay;
+  if (weekdays.join() === WEEK.slice(0, 5).join()) return texts.everyWeekday;
+  return texts.weekly(new Intl.ListFormat(t.locale).format(weekdays.map((day) => dayName(day, 'long'))));
+}
+
+/** Says how something repeats, and in which zone unless that is the device's. @param {import('../../logic/scheduled/recurrence.js').Recurrence} rule @returns {string} */
+export function ruleText(rule) {
+  const time = new Date(`1970-01-01T${rule.time}Z`).toLocaleTimeString(t.locale, { timeStyle: 'short', timeZone: 'UTC' });
+  const text = texts.at(daysText(rule), time);
+  return rule.time_zone === deviceZone() ? text : `${text} (${rule.time_zone.replaceAll('_', ' ')})`;
+}
+
+/** Adds a rule, if there is one, to a sentence. @param {string} sentence @param {Parameters<typeof ruleText>[0]} [rule] @returns {string} */
+export const withRule = (sentence, rule) => (rule ? `${sentence} ${ruleText(rule)}.` : sentence);

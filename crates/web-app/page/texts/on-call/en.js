@@ -1,0 +1,43 @@
+/** @type {typeof import('./pt-BR.js').default} */
+export default {
+  anyHour: {
+    label: 'Notify me at any hour',
+    labelHint: 'Also during a pause, and outside your working hours.',
+    title: 'At any hour',
+    none: 'To let a conversation pass a pause and your working hours, choose “Notify me at any hour” at its bell.',
+    some: 'These conversations notify you during a pause, and outside your working hours too.',
+    remove: (place) => `Stop notifying me of ${place} at any hour`,
+    allow: 'Let others notify me anyway',
+    allowHint: 'While you are silenced, each person can notify you of one message a day.',
+    noPager: 'Papo replaces no pager: a notification cannot ring through a silenced phone, and may not arrive.',
+  },
+  silenced: {
+    until: (name, when) => `${name} is not notified until ${when}.`,
+    paused: (name) => `${name} has paused notifications.`,
+    notify: 'Notify anyway',
+    notifyHint: 'You can do this once a day for each person.',
+    notified: (name) => `You notified ${name} anyway.`,
+  },
+  hook: {
+    formats: 'It also takes the own webhooks of Alertmanager, Grafana and GitHub, and keeps one message for each alert or pull request.',
+    settingsOf: (name) => `Settings of ${name}`,
+    explain: 'A new alert, a worse state and missing calls mention those whom you choose. To notify a whole channel, choose its handle.',
+    notify: 'Alerts notify',
+    add: 'Add a member or a handle',
+    outsider: 'Alerts can notify only handles and members of this channel. Take the others out.',
+    watch: 'Notice silence',
+    watchHint: 'It posts once when the calls stop, and again when they return.',
+    every: 'Expect a call every',
+    unit: 'Unit of time',
+    units: { second: 'seconds', minute: 'minutes', hour: 'hours', day: 'days' },
+    tooLong: 'Choose at most 45 days.',
+    language: 'Language of its messages',
+    notifies: (names) => `Notifies ${names}`,
+    expects: (pause) => `Expects a call every ${pause}`,
+    silent: 'Silent',
+  },
+  refusals: {
+    notify_anyway_forbidden: 'This person does not let others notify them while they are silenced.',
+    notified_anyway_today: 'You have already notified this person anyway in the last 24 hours.',
+  },
+};
