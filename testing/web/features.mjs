@@ -63,6 +63,8 @@ import './stories/cancelling.mjs';
 import './stories/kept-page.mjs';
 import './stories/tunnel.mjs';
 import './stories/scheduling.mjs';
+import './stories/repeats.mjs';
+import './stories/on-call.mjs';
 import './stories/handles.mjs';
 import './stories/keywords.mjs';
 import './stories/polls.mjs';

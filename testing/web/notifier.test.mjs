@@ -251,3 +251,45 @@ test('only what arrives where the user is reading silences the other tabs', asyn
   page.hear('private', { to: 'ana' });
   assert.deepEqual(page.silenced, watched);
 });
+
+test('a conversation that notifies at any hour passes a pause and the working hours, at its own level', async () => {
+  for (const silence of [{ paused: true }, { off_hours: true }]) {
+    assert.deepEqual((await Page.open({ ...silence, any_hour: [{ channel: 'Geral' }] })).hearAllKinds(), ['mention', 'all']);
+    assert.deepEqual((await Page.open({ ...silence, any_hour: [{ with: 'bia' }] })).hearAllKinds(), ['private']);
+  }
+});
+
+test('a message of which its author notifies anyway passes a pause with the subject of its push, and stays until it is read', async () => {
+  const page = await Page.open({ paused: true });
+  const target = page.hear('fogo', { mentions: ['ana'] });
+  const unread = { last: target, unread: 1, mentions: 1, newest: [{ index: target, mention: true }] };
+  await page.tell({ event: 'notified_anyway', user: 'bia', channel: 'geral', target, at: target + 1 });
+  await page.answer('lookup', { messages: [{ index: target, link: 'a-b', user: 'bia', message: 'fogo' }] });
+  await page.report(unread);
+  assert.deepEqual(page.shown, [{ title: '❗ Bia Lima · #geral', body: 'fogo', route: '#/m/a-b', index: target + 1, user: 'ana', late: target }]);
+  page.shown.push({ body: 'a push whose signal was lost', route: '#/m/a-b', index: target + 2, user: 'ana', late: target });
+  await page.report(unread);
+  assert.equal(page.shown.length, 2);
+  await page.report({ upto: target, last: target });
+  assert.deepEqual(page.shown, []);
+});
+
+test('the history of an alert does not notify, not even in a thread that has unread replies', async () => {
+  const page = await Page.open({ conversations: [{ channel: 'geral', level: 'all' }] });
+  page.hear('resolved', { reply_to: 60, bot: true, quiet: true, also_to_channel: true });
+  page.hear('worse', { reply_to: 60, bot: true, mentions: ['ana'] });
+  assert.deepEqual(page.bodies, ['worse']);
+});
+
+test('a repeating reminder notifies again while it is still unread', async () => {
+  const page = await Page.open();
+  await page.report({}, []);
+  await page.report({}, [50]);
+  await page.answer('saved', { all: [50], messages: [{ index: 50, repeats: { weekdays: [1] } }] });
+  await page.list('reminder', 102);
+  for (const at of [102, 104]) {
+    await page.report({}, [50]);
+    await page.list('reminder', at);
+  }
+  assert.deepEqual(page.shown.map(({ index }) => index), [102, 104]);
+});

@@ -39,7 +39,7 @@ test('the habits of Slack lead to what Papo has, and none is published', async (
   await desk.waitForSelector('.suggestions [aria-selected=true]:has-text("/remind")');
   await run(desk, '/remind me to call @Hábito Velho in 20 minutes', 'Reminder set');
   await run(phone, '/lembrar de regar amanhã às 15h', 'Lembrete marcado');
-  await refuse(desk, '/remind me to stand up every Monday', 'do not repeat');
+  await refuse(desk, '/remind me to stand up every other Monday', 'how this repeats');
   await say(desk, '/remind me to resign some day');
   await desk.waitForSelector('dialog:has-text("could not tell")');
   await inspectInBothSizes(desk, 'commands-reminder');

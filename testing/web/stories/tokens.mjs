@@ -107,7 +107,7 @@ test('a channel’s owner makes a hook, whose alerts are marked and have a title
     await member.waitForSelector(`${alert} strong a[href^="http://alertmanager.example.org"]`);
     const bar = await member.$eval(`${alert} .text`, (text) => getComputedStyle(text, '::before').backgroundColor);
     assert.equal(bar, 'rgb(208, 0, 0)', how);
-    assert.deepEqual([await member.locator('article .bot-tag').count(), await member.locator('article [data-action=person]').count()], [1, 0], how);
+    assert.deepEqual([await member.locator('article .bot-tag').count(), await member.locator('article [data-action=person]').count()], [3, 0], how);
     if (how === 'live') await member.reload();
   }
   await inspect(member, 'alerts-phone');
