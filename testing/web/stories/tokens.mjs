@@ -66,7 +66,7 @@ test('an administrator makes tokens and a bot, whose commands work until they ar
   await page.fill('[name=filter]', 'vigia');
   await page.tap('[data-user=vigia]:has(.bot-tag) [name=manage]');
   await page.waitForSelector('dialog .menu');
-  assert.deepEqual(await page.$$eval('.menu button', (all) => all.map(({ name }) => name)), ['review', 'deleteMessages', 'delete']);
+  assert.deepEqual(await page.$$eval('.menu button', (all) => all.map(({ name }) => name)), ['review', 'cleanUp', 'deleteMessages', 'delete']);
   await go(page, '#/p/vigia');
   await page.waitForSelector(`${message('Hello!')}[aria-label="bot: vigia"] .bot-tag`);
   await say(page, `Use ${own.secret}`);
