@@ -60,6 +60,14 @@ impl Received {
             // If a user deletes their account, their other devices must not create it again on their own.
             return Err(Reason::InvalidSession);
         }
+        // By this answer, a gateway tells such a session from one that has merely expired.
+        let has_ended = |session| credentials::is_ended_sign_on(chat, session, at.now);
+        if self.password.is_none()
+            && self.invitation.is_none()
+            && self.session.as_deref().is_some_and(has_ended)
+        {
+            return Err(Reason::InvalidSession);
+        }
         // Only somebody who was invited under this name learns that it is no person's.
         if let Some((invitation, author)) = self.invitation.as_ref().zip(self.author.as_ref())
             && invitations::is_invitation_for(chat, invitation.reveal(), author, at.now)

@@ -245,6 +245,9 @@ pub fn answer_keys(answered: &Answered) -> Map<String, Value> {
         if !done.uncalled.is_empty() {
             keys.insert("uncalled".to_owned(), json!(done.uncalled));
         }
+        if !done.silenced.is_empty() {
+            keys.insert("silenced".to_owned(), json!(done.silenced));
+        }
     }
     if let Some(failure) = answered.outcome.failure() {
         keys.extend(failure_keys(failure));

@@ -47,8 +47,11 @@ impl Writer<'_> {
         let mut lines = vec![self.first_line()];
         if self.severity == Severity::Resolved {
             if let [alert] = self.resolved[..] {
-                lines.push(item(&self.describe(alert)));
+                let summary = summary(alert);
+                lines.push(if summary.is_empty() { self.own_labels(alert) } else { summary });
             }
+            let source = self.resolved.first().map_or("", |alert| &alert.generator_url);
+            lines.extend(markdown::link(self.language.pick("Source", "Origem"), source));
             lines.push(self.truncation_warning());
         } else {
             lines.extend(self.firing_lines());
@@ -64,12 +67,20 @@ impl Writer<'_> {
             Severity::Resolved => self.resolved.len(),
             _ => self.firing.len(),
         };
-        let count = match count.saturating_add(self.truncated()) {
+        let group_labels = self.group.group_labels.iter().filter(|(name, _)| !self.is_in_headline(name));
+        row([
+            headline(self.state(), &name),
+            self.severity().to_owned(),
+            self.count(count),
+            labels(group_labels),
+        ])
+    }
+
+    fn count(&self, listed: usize) -> String {
+        match listed.saturating_add(self.truncated()) {
             1 => String::new(),
             count => format!("{count} {}", self.language.pick("alerts", "alertas")),
-        };
-        let group_labels = self.group.group_labels.iter().filter(|(name, _)| !self.is_in_headline(name));
-        row([headline(self.state(), &name), self.severity().to_owned(), count, labels(group_labels)])
+        }
     }
 
     fn state(&self) -> &'static str {
@@ -101,11 +112,12 @@ impl Writer<'_> {
         let mut lines = Vec::new();
         match shown {
             [alert] => {
-                lines.push(item(&self.describe(alert)));
+                lines.push(summary(alert));
                 let description = alert.annotation(&["description"]);
                 if description != alert.annotation(&SUMMARIES) {
-                    lines.push(item(&plain(description, DESCRIPTION_BYTES)));
+                    lines.push(plain(description, DESCRIPTION_BYTES));
                 }
+                lines.push(self.own_labels(alert));
             }
             [first, ..] if self.has_one_summary() => {
                 lines.push(summary(first));
@@ -172,8 +184,11 @@ impl Writer<'_> {
         if self.severity == Severity::Resolved {
             lines.push(headline(resolved, ""));
         } else {
-            let count = self.firing.len().saturating_add(self.truncated()).to_string();
-            lines.push(row([headline(self.state(), &count), self.severity().to_owned()]));
+            lines.push(row([
+                headline(self.state(), ""),
+                self.severity().to_owned(),
+                self.count(self.firing.len()),
+            ]));
         }
         // A firing that is older than a resolution was probably reported before.
         let last_resolution = self.resolved.iter().filter_map(|alert| alert.time()).max();
@@ -189,6 +204,10 @@ impl Writer<'_> {
     fn change(&self, kind: &str, alert: &Alert) -> String {
         match self.describe(alert) {
             description if description.is_empty() => description,
+            // The headline has said it.
+            description if self.group.alerts.len() == 1 || self.severity == Severity::Resolved => {
+                item(&description)
+            }
             description => format!("- {kind}: {description}"),
         }
     }

@@ -2,7 +2,6 @@
 import { Drawer } from './logic/drawer.js';
 import { SessionRenewal } from './logic/session-renewal.js';
 import { within } from './logic/waits.js';
-import { subscribedSession } from './notifications.js';
 import { call, rememberedUser } from './session.js';
 import { addressToReturnTo, isLoginRequired } from './sso.js';
 import { browserShelf } from './storage.js';
@@ -24,10 +23,10 @@ async function reachesProvider() {
 }
 
 /** Both the browser and the gateway must reach the provider, or the user would end on an error page. @type {import('./logic/session-renewal.js').Tab['prepare']} */
-async function prepare({ id }) {
+async function prepare() {
   try {
     if (!(await reachesProvider())) return undefined;
-    const { address } = await call('oidc/renew', 'POST', { page: addressToReturnTo(), subscribed: subscribedSession() === id });
+    const { address } = await call('oidc/renew', 'POST', { page: addressToReturnTo() });
     // The user may have logged out meanwhile.
     return rememberedUser() && address;
   } catch (error) {

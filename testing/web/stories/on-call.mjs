@@ -14,12 +14,12 @@ test('somebody who has paused is reached once by "Notify anyway", and always in 
   await meet('vigília-noturna', desk, phone);
   await desk.waitForSelector('papo-offer .paused');
   await go(phone, `#/p/${sleeper.user}`);
-  await say(phone, '@Dorminhoco O banco caiu');
+  await say(phone, 'O banco caiu');
   await phone.waitForSelector('[name=notify-anyway]');
   await inspect(phone, 'on-call-silenced');
   await phone.tap('[name=notify-anyway]');
   await desk.waitForSelector(`${NOTICE}:has-text("❗"):has-text("O banco caiu")`);
-  await phone.fill('textarea', '@Dorminhoco Acorda');
+  await phone.fill('textarea', 'Acorda');
   await phone.tap('.writing .send');
   await phone.waitForSelector('.silenced:has-text("não recebe notificações até"):not(:has([name=notify-anyway]))');
 

@@ -7,7 +7,7 @@ use papo_fuzz::samples::{TIME, name};
 use papo_protocol::{CLUSTER_VERSION, OLDEST_SERVED_VERSION};
 use serde_json::json;
 
-use crate::servidor::{OPERATOR, send};
+use crate::servidor::{GATEWAY, OPERATOR, send};
 
 #[test]
 fn a_refusal_takes_the_role_that_a_login_would_and_writes_nothing_else() {
@@ -28,4 +28,22 @@ fn a_refusal_takes_the_role_that_a_login_would_and_writes_nothing_else() {
         let event = chat.ask("ana", "audit", json!({})).unwrap()["events"][0].take();
         assert_eq!(["action", "source", "user"].map(|key| &event[key]), ["dismiss", "provider", "bia"]);
     }
+}
+
+#[test]
+fn a_login_tells_an_ended_sign_on_from_one_that_has_merely_expired() {
+    let mut chat = MemoryChat::new(TIME);
+    chat.must("nina", "sso_login", json!({"identity": "nina"}));
+    let [ended, expired] = [1, 2].map(|id| {
+        let id = papo_protocol::SessionKind::SignOn.id(id);
+        papo_chat::credentials::sign_session_until(&chat.state, &name("nina"), TIME, id, TIME).unwrap()
+    });
+    chat.must("nina", "logout", json!({"session_id": papo_protocol::SessionKind::SignOn.id(1)}));
+    let is_ended = |chat: &mut MemoryChat, session: &str| {
+        let refusal = send(chat, GATEWAY, "login", json!({"user": "nina", "session": session})).unwrap_err();
+        refusal == papo_protocol::wire::reply::Reason::InvalidSession
+    };
+    assert_eq!([&ended, &expired].map(|session| is_ended(&mut chat, session)), [true, false]);
+    chat.must("nina", "logout", json!({"all": true}));
+    assert!(is_ended(&mut chat, &expired));
 }

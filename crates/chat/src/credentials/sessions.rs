@@ -76,6 +76,15 @@ pub(crate) fn is_session_valid(chat: &ChatState, claims: &SessionClaims, now: Wa
         && !credentials::is_session_turned_off(chat, claims.user, claims.id)
 }
 
+/// Whether that is an expired session of single sign-on which must not be renewed, because somebody has ended it too.
+pub fn is_ended_sign_on(chat: &ChatState, session: &str, now: WallTime) -> bool {
+    claims(chat, session).is_some_and(|claims| {
+        SessionKind::of(claims.id) == SessionKind::SignOn
+            && claims.until <= now
+            && !is_session_valid(chat, &SessionClaims { until: WallTime::NEVER, ..claims }, now)
+    })
+}
+
 /// Whether that session or token must be checked even where no session is needed, because it may see less than a stranger.
 pub fn is_restricted(chat: &ChatState, session: &str) -> bool {
     claims(chat, session)

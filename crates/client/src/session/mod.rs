@@ -27,7 +27,7 @@ pub use call::CallId;
 pub(crate) use call::Effect;
 use papo_protocol::clock::{Instant, Lamport, Now, WallTime};
 use papo_protocol::log::{Index, Name};
-use papo_protocol::operation::OperationReply;
+use papo_protocol::operation::{CreateGroup, OperationReply};
 use papo_protocol::query::QueryReply;
 use papo_protocol::wire::publication::Tip;
 use papo_protocol::wire::reply::{Answer, Failure, Reason, Reply};
@@ -644,8 +644,13 @@ impl Session {
         if let Some(request) = &own
             && let Some(id) = self.calls.by_request(request.as_str())
         {
-            // The record proves that the request was stored. But only the answer says which mentions called nobody.
-            match self.calls.get_mut(id).filter(|_| record.operation.may_mention()) {
+            // The record proves that the request was stored. But only the answer says which mentions called nobody, and who is silenced.
+            let is_private = match &to {
+                ConversationName::Channel(name) => CreateGroup::is_drawn_name(name),
+                ConversationName::User(_) => true,
+            };
+            let may_warn = record.operation.may_mention() || is_private && record.operation.text().is_some();
+            match self.calls.get_mut(id).filter(|_| may_warn) {
                 Some(call) => call.stored_at = Some(record.index),
                 None => self.end(now, id, record.index, stored(Service::from(&record.operation))),
             }

@@ -14,7 +14,7 @@ const SESSION_KEY = 'sign_on';
 /** A session of single sign-on, as the gateway describes it. @typedef {{id: string, renew_in?: number, expired?: boolean}} SignOn */
 /**
  * @typedef {object} Tab
- * @property {(signOn: SignOn) => Promise<string | undefined>} prepare  Returns the address at the provider, if that can be reached.
+ * @property {() => Promise<string | undefined>} prepare  Returns the address at the provider, if that can be reached.
  * @property {(address: string) => void} leave
  * @property {() => boolean} isBusy  Whether leaving would interrupt the user, or lose something.
  * @property {import('./drawer.js').Drawer} memory  All tabs share it.
@@ -104,7 +104,7 @@ export class SessionRenewal {
   async #visit(signOn, mustStay) {
     const { prepare, leave, memory } = this.#tab;
     const stops = this.#stops;
-    const address = this.#mayVisit(signOn) && await prepare(signOn);
+    const address = this.#mayVisit(signOn) && await prepare();
     // Another tab may have left meanwhile.
     if (!address || stops !== this.#stops || mustStay() || !this.#mayVisit(signOn)) return false;
     memory.set(KEY, { id: signOn.id, expired: !!signOn.expired, at: Date.now() });

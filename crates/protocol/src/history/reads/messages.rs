@@ -139,6 +139,9 @@ pub struct PresentMessage {
     /// Whether its author is a bot.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub bot: bool,
+    /// Whether it is a reply of a hook that notifies nobody, and is never unread.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub quiet: bool,
     /// The colour of a bar beside it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub color: Option<Color>,

@@ -182,6 +182,7 @@ pub(crate) fn message(
         mentions,
         mentions_all,
         bot: record.operation.extensions()?.bot,
+        quiet: is_quiet,
         color: record.operation.extensions()?.color,
         files: record.files().cloned().collect(),
         reactions,

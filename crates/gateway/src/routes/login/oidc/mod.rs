@@ -47,19 +47,10 @@ use crate::routes::{Web, user_agent};
 /// The longest time for a request. The guard gives up a little later, with an empty page.
 const PATIENCE: Duration = Duration::from_secs(18);
 
-/// The body of a request to connect an account.
+/// The body of a request to connect an account, or to renew a session.
 #[derive(Deserialize)]
 struct Connect {
     page: String,
-}
-
-/// The body of a request to renew a session.
-#[derive(Deserialize)]
-struct Renew {
-    page: String,
-    /// Whether the browser has subscribed to pushes in that session.
-    #[serde(default)]
-    subscribed: bool,
 }
 
 /// Why a browser visits the provider.
@@ -67,7 +58,7 @@ struct Renew {
 enum Purpose {
     Login,
     Connect,
-    Renew { is_subscribed: bool },
+    Renew,
 }
 
 /// Returns the provider, if one is configured. The gateway starts whether it answers or not, and only logs which.
@@ -144,11 +135,10 @@ async fn renew(
     Extension(visitor): Extension<Visitor>,
     uri: Uri,
     headers: HeaderMap,
-    Json(Renew { page, subscribed }): Json<Renew>,
+    Json(Connect { page }): Json<Connect>,
 ) -> Response {
     let page = Page::of_request(web.exposure, &headers, &uri, Some(page));
-    let purpose = Purpose::Renew { is_subscribed: subscribed };
-    begin(&web, visitor, &headers, page, purpose).await.map(send_address).into_response()
+    begin(&web, visitor, &headers, page, Purpose::Renew).await.map(send_address).into_response()
 }
 
 fn send_address((cookie, address): (HeaderMap, Url)) -> Response {
@@ -174,8 +164,8 @@ async fn begin(
         match purpose {
             Purpose::Login => {}
             Purpose::Connect => attempt.connects = valid.map(|proof| proof.token),
-            Purpose::Renew { is_subscribed } => {
-                attempt.renews = Renewal::new(valid, cookies.of(&own.chat), is_subscribed);
+            Purpose::Renew => {
+                attempt.renews = Renewal::new(valid, cookies.of(&own.chat));
             }
         }
     }

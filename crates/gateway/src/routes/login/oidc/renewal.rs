@@ -7,13 +7,12 @@ use axum::extract::State;
 use axum::http::StatusCode;
 use axum::http::header::{CONTENT_SECURITY_POLICY, CONTENT_TYPE};
 use axum::response::{IntoResponse, Response};
+use papo_client::Reason;
 use papo_client::operation::Login;
-use papo_client::query::{ListDevices, QueryReply};
-use papo_client::{Answer, DeviceId, Reason};
 use papo_protocol::SessionClaims;
 use papo_protocol::log::{Name, NameKind};
 use papo_protocol::wire::check;
-use papo_protocol::wire::request::{Body, Request, RequestExtras};
+use papo_protocol::wire::request::RequestExtras;
 use papo_service::wall_time;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -34,17 +33,15 @@ const LOGIN_REQUIRED: &str = "login_required";
 pub(super) struct Renewal {
     user: String,
     token: String,
-    /// Whether the browser has subscribed to pushes in this session.
-    is_subscribed: bool,
 }
 
 impl Renewal {
     /// Returns `None` unless the browser's session is one of single sign-on, and is `valid` or has expired. `stored` is its cookie.
-    pub(super) fn new(valid: Option<Proof>, stored: Option<&Proof>, is_subscribed: bool) -> Option<Self> {
+    pub(super) fn new(valid: Option<Proof>, stored: Option<&Proof>) -> Option<Self> {
         let is_valid = valid.is_some();
         let Proof { user, token } = valid.or_else(|| stored.cloned())?;
         let session = SignOnSession::of(&token)?;
-        (is_valid || session.has_expired(wall_time())).then_some(Self { user, token, is_subscribed })
+        (is_valid || session.has_expired(wall_time())).then_some(Self { user, token })
     }
 
     /// Gives the account a new session, if the identity is still its own.
@@ -62,43 +59,25 @@ impl Renewal {
         // The account has this name, so an identity that the chat does not know cannot register.
         let entered = account::sign_on(web, provider, &person, name, extras).await?;
         let entered = entered.ok_or_else(|| ended("the provider has named somebody without an account"))?;
-        if let Err(failure) = self.require_same_device(web, former, &entered.proof.token).await {
+        if !SessionClaims::parse(&entered.proof.token).is_some_and(|new| continues(&former.0, &new)) {
             account::discard(web, &entered.proof.token).await;
-            return Err(failure);
+            return Err(ended("the provider has named somebody else, or all sessions were ended"));
         }
         person.update_account(web, provider).await;
         Ok(entered)
     }
 
-    /// Fails if the account was deleted, or if the session is refused before its time.
+    /// Fails if the account was deleted, or if somebody has ended the session.
     async fn require_account(&self, web: &Web, former: SignOnSession, name: Name) -> Result<(), Failure> {
         match account::write(web, Login::default().into(), Some(name), Some(&self.token), None).await {
             Ok(_) => Ok(()),
-            // An expired session of an account that exists is refused like a login without a password.
-            Err(why) if why.reason == Reason::InvalidSession => Err(ended("the account was deleted")),
+            // A session that has merely expired is refused like a login without a password.
+            Err(why) if why.reason == Reason::InvalidSession => {
+                Err(ended("the account or the session was ended"))
+            }
             Err(why) if why.reason.is_worth_a_retry() => Err(account::explain(&why)),
             Err(_) if former.has_expired(wall_time()) => Ok(()),
             Err(_) => Err(ended("the session was ended")),
-        }
-    }
-
-    /// The chat refuses an expired session and an ended one alike, so the new session must show which it was.
-    async fn require_same_device(&self, web: &Web, former: SignOnSession, new: &str) -> Result<(), Failure> {
-        if !SessionClaims::parse(new).is_some_and(|new| continues(&former.0, &new)) {
-            return Err(ended("the provider has named somebody else, or all sessions were ended"));
-        }
-        // Only a device that gets pushes is listed after its expiry.
-        if !self.is_subscribed {
-            return Ok(());
-        }
-        let list = Request::new(Body::Read(ListDevices::default().into()));
-        let answer = web.people.call(Request { session: Some(new.to_owned()), ..list }).await.answer;
-        let id = DeviceId::Session(former.0.id);
-        match answer.map_err(|why| account::explain(&why))? {
-            Answer::Read(QueryReply::ListDevices(list)) if list.devices.iter().any(|it| it.id == id) => {
-                Ok(())
-            }
-            _ => Err(ended("the device was logged out")),
         }
     }
 }
