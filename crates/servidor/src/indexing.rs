@@ -61,6 +61,11 @@ impl Indexing {
         }
     }
 
+    /// [`Views::announce_erasure`], without a flush.
+    pub(crate) fn announce_erasure(&self, text: Index, applied: Index) {
+        self.views.announce_erasure(text, applied);
+    }
+
     /// Flushes, and returns the views.
     pub(crate) fn views(&mut self) -> &Views {
         self.flush();

@@ -146,6 +146,9 @@ pub enum ReadError {
     /// The views were damaged, and are being rebuilt. Ask another servidor, or try again later.
     #[error("the views are being rebuilt")]
     Rebuilding,
+    /// A text was erased during the read, by an entry that the views did not have yet. Index that entry, and read again.
+    #[error("a text was erased during the read")]
+    Overtaken,
     /// The read has met a bug, as it would on any servidor. The store is unharmed.
     #[error("a read has met a bug")]
     Bug,

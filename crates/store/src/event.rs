@@ -91,6 +91,7 @@ impl Reporter {
             ReadError::Chunk(_)
             | ReadError::Full
             | ReadError::Rebuilding
+            | ReadError::Overtaken
             | ReadError::Bug
             | ReadError::Stopped => {}
         }

@@ -458,6 +458,8 @@ impl<B> ClientRequests<B> {
                 return None;
             }
             Err(ReadError::Rebuilding) => return self.read_rebuilt_views(now, replica, done.token),
+            // A worker's own read is left to the worker, which repeats it.
+            Err(ReadError::Overtaken) => return self.readable(now, replica, done.token),
             Err(error) => Err(error),
         };
         let pending = self.pending.remove(&done.token)?;

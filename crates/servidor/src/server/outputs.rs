@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use papo_chat::replica::{FETCH_BYTES, Input, Message, Notice, Output, StepDownReason};
-use papo_protocol::log::DiskWrite;
+use papo_protocol::log::{DiskWrite, ErasableData};
 use papo_protocol::wire::envelope::ToBroker;
 use papo_protocol::wire::publication::Tip;
 use papo_store::ReadError;
@@ -78,6 +78,9 @@ impl<N: Net> Server<N> {
                 if matches!(write, DiskWrite::Erase(_)) {
                     self.snapshots.erased();
                     self.rewrites.note_erasure();
+                }
+                if let DiskWrite::Erase(ErasableData::Text(text)) = write {
+                    self.indexing.announce_erasure(text, self.replica.chat().last_applied());
                 }
                 if let DiskWrite::Append { entries, .. } = &write {
                     self.suspect(without_bytes(entries.iter().map(AsRef::as_ref)));

@@ -1,5 +1,6 @@
 //! `views.db` as its only writer sees it.
 
+use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
@@ -89,7 +90,8 @@ impl ViewsFile {
         self.save(log)?;
         let (transaction, applied) = index_all(&mut self.connection, &self.unsaved, self.applied)
             .map_err(|error| ReadError::new(&self.path, &error))?;
-        read(&ReadContext { connection: &transaction, path: &self.path, log, erased, applied })
+        let used = RefCell::default();
+        read(&ReadContext { connection: &transaction, path: &self.path, log, erased, applied, used })
     }
 
     /// Closes the file, and leaves no WAL behind.

@@ -85,6 +85,14 @@ impl Views {
         self.send(Job::Index { updates, applied });
     }
 
+    /// Must be called before the log is told to erase the `text` of an entry, because of an entry up to `applied`.
+    ///
+    /// The log does not wait for the reads that are queued here. To one of those, an edited message would look as if it had lost its
+    /// text, so it fails with [`ReadError::Overtaken`] instead.
+    pub fn announce_erasure(&self, text: Index, applied: Index) {
+        self.source.announce_erasure(text, applied);
+    }
+
     /// Reads a page of one timeline.
     pub fn page(
         &self,

@@ -26,6 +26,8 @@ pub(super) struct ReadContext<'a> {
     /// Data that must not be shown any more.
     pub(super) erased: &'a BTreeSet<ErasableData>,
     pub(super) applied: Index,
+    /// The entries that were read from the log.
+    pub(super) used: RefCell<Vec<Index>>,
 }
 
 /// Indices strictly between the two.
@@ -183,6 +185,7 @@ impl ReadContext<'_> {
     fn entry(&self, index: Index) -> Result<Entry, DiskError> {
         let missing = || DiskError::DamagedEntry(index, "it was indexed but is not in the log".to_owned());
         let mut entry = self.log.entry(index)?.ok_or_else(missing)?;
+        self.used.borrow_mut().push(index);
         let erasable =
             [ErasableData::Text, ErasableData::Name, ErasableData::ChannelName].map(|kind| kind(index));
         erasable.into_iter().filter(|what| self.erased.contains(what)).for_each(|what| entry.erase(what));

@@ -1,5 +1,6 @@
 //! Reads the views from other threads than their own.
 
+use std::cell::RefCell;
 use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -121,6 +122,7 @@ impl ViewsReader {
             log: &self.log,
             erased,
             applied: *applied,
+            used: RefCell::default(),
         }
     }
 

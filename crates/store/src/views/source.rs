@@ -1,6 +1,6 @@
 //! What the views' thread shares with the threads that have connections of their own.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
 
 use papo_protocol::log::{ErasableData, Index};
@@ -31,6 +31,16 @@ struct Shared {
     /// What some thread has found in the present file, until the views' thread takes it.
     damage: Option<String>,
     is_rebuilding: bool,
+    /// The oldest first.
+    early_erasures: VecDeque<EarlyErasure>,
+}
+
+/// A text that the log may erase before the views know why.
+#[derive(Debug)]
+struct EarlyErasure {
+    text: Index,
+    /// Views that are complete up to here know why.
+    known_at: Index,
 }
 
 /// Opens readers. Clones share what the views' thread has saved.
@@ -53,7 +63,24 @@ impl ViewsSource {
     /// Lets other connections read this far, which also ends a rebuild.
     pub(super) fn publish(&self, saved: SavedViews) {
         let mut shared = self.shared.lock();
+        let known = shared.early_erasures.partition_point(|erasure| erasure.known_at <= saved.applied);
+        shared.early_erasures.drain(..known);
         (shared.saved, shared.is_rebuilding) = (Arc::new(saved), false);
+    }
+
+    pub(super) fn announce_erasure(&self, text: Index, known_at: Index) {
+        self.shared.lock().early_erasures.push_back(EarlyErasure { text, known_at });
+    }
+
+    /// Whether an entry after `applied` may have erased the text of one of these entries.
+    pub(super) fn is_erased_after(&self, entries: &[Index], applied: Index) -> bool {
+        if entries.is_empty() {
+            return false;
+        }
+        let shared = self.shared.lock();
+        let later = shared.early_erasures.iter().rev().take_while(|erasure| erasure.known_at > applied);
+        let erased: BTreeSet<Index> = later.map(|erasure| erasure.text).collect();
+        entries.iter().any(|index| erased.contains(index))
     }
 
     pub(super) fn generation(&self) -> Generation {

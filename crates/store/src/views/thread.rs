@@ -153,7 +153,13 @@ impl ViewsThread {
         read: impl FnOnce(&ReadContext<'_>) -> Result<T, ReadError>,
     ) -> Result<T, ReadError> {
         let Stage::Serving(file) = &mut self.stage else { return Err(ReadError::Rebuilding) };
-        let answer = file.read(&self.log, &self.erased, |context| contain_read(|| read(context)));
+        let answer = file.read(&self.log, &self.erased, |context| {
+            let found = contain_read(|| read(context))?;
+            if self.source.is_erased_after(&context.used.borrow(), context.applied) {
+                return Err(ReadError::Overtaken);
+            }
+            Ok(found)
+        });
         answer.map_err(|error| self.report(error))
     }
 

@@ -229,6 +229,23 @@ fn a_read_sees_every_operation_submitted_before_it() {
 }
 
 #[test]
+fn a_read_fails_if_an_entry_that_the_views_lack_erases_one_of_its_texts() {
+    let dir = tempfile::tempdir().unwrap();
+    let started = open(dir.path());
+    let entries = (1..=5).map(|index| Arc::new(speak(index))).collect();
+    started.store(DiskWrite::Append { after: 0, entries, committed: 0 });
+    let views = &started.running.views;
+    let read = |index| ask(|reply| views.tables(move |tables| tables.entry(index).is_some(), reply));
+    views.index(updates(1..=4), 4);
+
+    views.announce_erasure(3, 5);
+    assert_eq!((read(3), read(4)), (Err(ReadError::Overtaken), Ok(true)));
+    assert_eq!(page_through(views, Timeline::Channel(channel(3))), Err(ReadError::Overtaken));
+    views.index(updates([5]), 5);
+    assert_eq!(read(3), Ok(true));
+}
+
+#[test]
 fn a_replay_can_start_anywhere() {
     let dir = tempfile::tempdir().unwrap();
     store_all(dir.path(), 100);

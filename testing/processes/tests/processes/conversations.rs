@@ -108,6 +108,29 @@ fn an_edit_erases_the_earlier_text_and_every_read_shows_the_present_one() {
 }
 
 #[test]
+fn a_message_has_a_text_in_every_read_while_it_is_edited() {
+    let cluster = Cluster::start();
+    let [mut ana, mut bia] = team(&cluster);
+    // A page that takes a while to read.
+    let target = ana.say("obras", "versao 0");
+    for count in 0..49 {
+        ana.say("obras", &format!("depois {count}"));
+    }
+    std::thread::scope(|scope| {
+        let edits = scope.spawn(|| {
+            for version in 1..=150 {
+                ana.must("edit", json!({"target": target, "message": format!("versao {version}")}));
+            }
+        });
+        while !edits.is_finished() {
+            let page = bia.must("messages", json!({"channel": "obras", "limit": 50}));
+            let first = &page["messages"][0];
+            assert!(first["message"].is_string(), "{first}");
+        }
+    });
+}
+
+#[test]
 fn a_marker_reaches_other_devices_outside_the_log_and_outlives_the_coordinator() {
     let mut cluster = Cluster::start();
     let [mut ana, mut bia] = team(&cluster);
