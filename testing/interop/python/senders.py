@@ -197,15 +197,17 @@ def each_group_has_one_message(checks, chat):
         return "#d92d20", f"**Firing: Disk{number}** · critical{count}"
 
     def last_state(number):
-        return firing(number) if number in lasting else ("#2eb886", f"**Resolved: Disk{number}** · 2 alerts")
+        return firing(number) if number in lasting else ("#2eb886", f"**Resolved: Disk{number}**")
 
     with alertmanager({"webhook_configs": [{"url": chat.hook}]}, "1s") as address:
         groups = range(ALERTS)
         step([(number, "a") for number in groups], False, firing)
         step([(number, "b") for number in groups], False, lambda number: firing(number, " · 2 alerts"))
-        step([(number, it) for number in groups for it in ("a" if number in lasting else "ab")], True, last_state)
-    replies = {message["replies"] for message in chat.posted()}
-    checks.that("each thread has its three states", replies == {3}, replies)
+        # One at a time, because Alertmanager may or may not notify between two alerts of one request.
+        step([(number, "a") for number in groups], True, firing)
+        step([(number, "b") for number in groups if number not in lasting], True, last_state)
+    replies = {(message["color"], message["replies"]) for message in chat.posted()}
+    checks.that("each thread has each of its states once", replies == {("#d92d20", 3), ("#2eb886", 4)}, replies)
 
 
 def gets_a_message(event, payload):
