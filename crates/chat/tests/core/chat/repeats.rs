@@ -18,7 +18,9 @@ fn repeating(chat: &mut MemoryChat, at: &str, rule: Value) -> Index {
     let at = timestamp::format(timestamp::parse_with_zone(at).expect("a time"));
     let target =
         chat.must("bia", "schedule", json!({"channel": "geral", "message": "troca de turno", "at": at}));
-    chat.must("bia", "repeat", json!({"target": target, "rule": rule}));
+    let mut request = json!({ "target": target });
+    request["rule"] = rule;
+    chat.must("bia", "repeat", request);
     target
 }
 
