@@ -29,7 +29,7 @@ sequels:
   listen: [bot_socket, publish]
   sso_login: [drop_password]
   refused_logins: [connect_login, dismiss_login]
-  hook: [publish]
+  hook: [publish, hook_settings, report]
   handle: [publish]
   devices: [end_device]
   command: [listen, run_command]
@@ -38,7 +38,8 @@ sequels:
   show_view: [views, interact]
   add_emoji: [react, remove_emoji]
   add_preview: [remove_preview]
-  schedule: [unschedule]
+  schedule: [repeat, unschedule]
+  subscribe: [test_push]
 
 # People, bots, hooks, handles and channels share these names. `%` stands for a small number.
 names: [ana, bia, caio, dora, suporte, geral, obra, zé]
@@ -101,7 +102,7 @@ rules:
   - {keys: [other], values: [$name]}
   - {keys: [user, users, dst, with, person, to, actor, account], seen: [user, bot.name, provision.name, hook.name, handle.handle]}
 
-  - {keys: [schedule.target, unschedule.target], seen: [schedule.index]}
+  - {keys: [schedule.target, unschedule.target, repeat.target], seen: [schedule.index]}
   - {keys: [press.target], seen: [controls.target], chance: 90}
   - {keys: [target, targets, reply_to, thread, upto, around], seen: [publish.index, message.index], chance: 25}
   - {keys: [interaction], seen: [run_command.index, press.index]}
@@ -110,7 +111,16 @@ rules:
   - {keys: [link, links], seen: [link], chance: 15}
   - {keys: [revoke_invitation.id, link_id], seen: [invitations.id, named_invitations.id]}
   - {keys: [end_device.id], values: [older], seen: [devices.id]}
+  - {keys: [hook_settings.id], seen: [hook.id]}
   - {keys: [id, ids], seen: [id]}
+
+  - {keys: [hook_settings.notify], values: [$name], chance: 30}
+  - {keys: [expect_every], values: [30, 3600]}
+  - keys: [report.state]
+    values: [{key: 1, severity: critical, digest: 1}, {key: 1, severity: resolved, digest: 2}, {key: 2, digest: 3, opens_thread: true}]
+    chance: 80
+  - {keys: [english, portuguese], values: [{message: Disco cheio, history: Piorou}], chance: 90}
+  - {keys: [repeat.rule], values: [{weekdays: [1, 2, 3, 4, 5], time: "09:00", time_zone: America/Sao_Paulo}], chance: 80}
 
   - {keys: [chunk.file, cancel_upload.file], seen: [upload.file]}
   - {keys: [detach.file], seen: [publish.files, message.files]}

@@ -8,7 +8,7 @@ use papo_protocol::clock::timestamp;
 use papo_protocol::log::Index;
 use papo_protocol::operation::{Report, ReportFields, Wording};
 use papo_protocol::{Operation, Refusal, ReportedState, Severity};
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::MemoryChat;
 use crate::apps::write;
@@ -68,7 +68,7 @@ pub(crate) fn act(
         return;
     }
     let keys = match service {
-        "report" | "hook_settings" => return with_hook(chat, service, user, random),
+        "report" | "hook_settings" => return with_hook(chat, service, user, channel, random),
         "repeat" | "next_time" => return repeat(chat, service, author, random),
         "any_hour" if random.bool() => json!({"channel": channel, "remove": random.u8(..4) == 0}),
         "any_hour" => json!({"with": user, "remove": random.u8(..4) == 0}),
@@ -86,10 +86,18 @@ pub(crate) fn act(
     write(chat, author, service, &keys);
 }
 
-fn with_hook(chat: &mut MemoryChat, service: &str, user: &str, random: &mut fastrand::Rng) {
-    let tokens = chat.ask("", "tokens", json!({})).unwrap_or_default();
-    let mut tokens = tokens["tokens"].as_array().into_iter().flatten();
-    let Some(hook) = tokens.rfind(|token| token["channel"].is_string()) else { return };
+fn newest_hook(chat: &mut MemoryChat) -> Option<Value> {
+    let tokens = chat.ask("", "tokens", json!({})).ok()?;
+    tokens["tokens"].as_array()?.iter().rfind(|token| token["channel"].is_string()).cloned()
+}
+
+fn with_hook(chat: &mut MemoryChat, service: &str, user: &str, channel: &str, random: &mut fastrand::Rng) {
+    // Chance alone seldom makes a hook first.
+    if newest_hook(chat).is_none() {
+        let keys = json!({"channel": channel, "name": "alertas"});
+        USERS.into_iter().find_map(|author| write(chat, author, "hook", &keys));
+    }
+    let Some(hook) = newest_hook(chat) else { return };
     let (id, account) = (hook["id"].as_u64().expect("an id"), hook["user"].as_str().expect("a name"));
     if service == "hook_settings" {
         let keys = json!({"id": id, "notify": Vec::from_iter(random.bool().then_some(user)), "expect_every": random.u32(1..1000)});

@@ -30,7 +30,7 @@ fn samples() -> impl Iterator<Item = Operation> {
     });
     let everyday = json!({
         "handle": TEXTS[2], "address": TEXTS[3], "writer": 1, "refusal": "Denied", "happening": "sent", "people": [1],
-        "keywords": [TEXTS[3], TEXTS[2]], "answerer": 1, "seconds": 90, "missed": [TEXTS[2]],
+        "keywords": [TEXTS[3], TEXTS[2]], "answerer": 1, "seconds": 90, "missed": [TEXTS[2]], "allowed": true,
     });
     let fields: Value = [fields, more, of_apps, everyday]
         .iter()
@@ -67,6 +67,21 @@ fn samples() -> impl Iterator<Item = Operation> {
             ] {
                 fields[key] = json!(TEXTS[3]);
             }
+        }
+        if ["report", "hook_key"].contains(wire_name) {
+            fields["hook"] = json!(7);
+            fields["state"] = json!({"key": 5});
+            fields["english"] = json!({"message": TEXTS[3], "history": TEXTS[3]});
+        }
+        if *wire_name == "hook_settings" {
+            fields["notify"] = json!([TEXTS[2]]);
+            fields["language"] = json!("en");
+        }
+        if *wire_name == "next_time" {
+            fields["at"] = json!(1);
+        }
+        if *wire_name == "repeat" {
+            fields["rule"] = json!({"weekdays": [1], "time": "09:00", "time_zone": TEXTS[3]});
         }
         if *wire_name == "status_ended" {
             fields["person"] = json!(1);

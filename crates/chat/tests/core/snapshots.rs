@@ -238,7 +238,7 @@ fn the_layout_changes_only_with_the_version() {
     let found = (snapshot_of(&log).state[0], &hasher.finalize().to_hex()[..16]);
     assert_eq!(
         found,
-        (25, "8da7cb9ebd8aae07"),
+        (26, "ce3f9fdebb2617ca"),
         "if the state's fields have changed since the last release, raise VERSION in replica/snapshot.rs"
     );
 }

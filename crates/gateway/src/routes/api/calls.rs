@@ -388,6 +388,7 @@ mod tests {
                 "greeting",
                 "import",
                 "make_public",
+                "report",
                 "restore",
                 "retire_archive",
                 "save_markers",

@@ -43,6 +43,7 @@ fn operated_team() -> MemoryChat {
         operate(&mut chat, "hook", json!({"channel": "geral", "name": "alertas"}));
     }
     let made = tokens(&mut chat);
+    operate(&mut chat, "hook_settings", json!({"id": made[3]["id"], "notify": ["ana"], "expect_every": 300}));
     for first in [&made[0], &made[1]] {
         operate(&mut chat, "revoke_token", json!({"id": first["id"]}));
     }
