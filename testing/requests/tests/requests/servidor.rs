@@ -8,12 +8,12 @@ use fastrand::Rng;
 use papo_chat::replica::{HardState, Input, Output, Recovery, Replica, Settings, WriteId};
 use papo_chat::{ChatState, Mail};
 use papo_protocol::clock::{Instant, Now, WallTime};
-use papo_protocol::log::{DiskWrite, Index, Salt, Vote};
+use papo_protocol::log::{DiskWrite, Entry, Index, Salt, Vote};
 use papo_protocol::query::QueryReply;
 use papo_protocol::voters::DiskId;
 use papo_protocol::wire::envelope::{Dispatch, ToBroker, Trust};
 use papo_protocol::wire::reply::{Answer, Reason, Reply};
-use papo_protocol::{CLUSTER_VERSION, Refusal, RegistrationRule};
+use papo_protocol::{CLUSTER_VERSION, Operation, Refusal, RegistrationRule};
 use papo_servidor::metrics::Metrics;
 use papo_servidor::requests::{About, ClientRequests, Cost, Job, JobDone, Outgoing};
 use papo_store::{Store, StoreEvent, StoreThreads};
@@ -232,7 +232,9 @@ impl Servidor {
 
     fn persist(&mut self, id: WriteId, write: DiskWrite) {
         if let DiskWrite::Append { entries, .. } = &write {
-            for entry in entries {
+            // The key of a hook's message is restored after that message, with its stamp.
+            let is_key = |entry: &Entry| matches!(entry.payload.operation(), Some(Operation::HookKey(_)));
+            for entry in entries.iter().filter(|entry| !is_key(entry)) {
                 let (time, clock) = entry.first_written();
                 self.stamps.insert(entry.index, (time.as_micros(), clock.get()));
             }

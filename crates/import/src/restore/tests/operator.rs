@@ -43,7 +43,12 @@ fn operated_team() -> MemoryChat {
         operate(&mut chat, "hook", json!({"channel": "geral", "name": "alertas"}));
     }
     let made = tokens(&mut chat);
-    operate(&mut chat, "hook_settings", json!({"id": made[3]["id"], "notify": ["ana"], "expect_every": 300}));
+    chat.must("caio", "join", json!({"channel": "geral"}));
+    operate(
+        &mut chat,
+        "hook_settings",
+        json!({"id": made[3]["id"], "notify": ["caio"], "expect_every": 300}),
+    );
     for first in [&made[0], &made[1]] {
         operate(&mut chat, "revoke_token", json!({"id": first["id"]}));
     }
