@@ -348,8 +348,14 @@ def check_events(session, other, bot, first_id):
         call("save", session, target=last)
         while (event := next(stream)).get("index") != last:
             missing.discard(event["service"])
-        if missing == {"closed"}:
+        if missing == {"closed", "notified_anyway"}:
             break
+    # This works once a day, so it waits until signals are known to arrive.
+    call("pause", session, seconds=60)
+    call("notify_anyway", other, target=call("message", other, dst="ana", message="urgente")["index"], user="ana")
+    while "notified_anyway" in missing:
+        missing.discard(next(stream)["service"])
+    call("pause", session, seconds=0)
     call("revoke_token", session, id=token["id"])
     missing -= {event["service"] for event in stream}
     assert not missing, f"these events did not come: {missing}"

@@ -144,7 +144,16 @@ fn keep(chat: &mut ChatState, hook: u64, keyed: KeyedMessage) {
 }
 
 /// The record by which a backup keeps the state that an entry has set, while its message has that key.
+///
+/// Once a restored key has ended, a record without a hook shows an import that the chat does not lack it. No backup holds that.
 pub(crate) fn key_for_backup(chat: &ChatState, entry: &Entry) -> Option<HookKey> {
+    present_key(chat, entry).or_else(|| {
+        let Operation::HookKey(ended) = entry.payload.operation()? else { return None };
+        Some(HookKey { hook: 0, channel: None, ..ended.clone() })
+    })
+}
+
+fn present_key(chat: &ChatState, entry: &Entry) -> Option<HookKey> {
     let (hook, target, state) = match entry.payload.operation()? {
         Operation::HookKey(key) => (key.hook, key.target, (*key.state).clone()),
         Operation::SendToChannel(post) if post.extensions.bot => {

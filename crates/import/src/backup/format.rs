@@ -129,6 +129,7 @@ impl<'a, S: Sink> Writer<'a, S> {
         match &record.operation {
             Operation::SaveMarkers(batch) if batch.markers.is_empty() => return Ok(()),
             Operation::PastCalls(calls) if calls.users.is_empty() => return Ok(()),
+            Operation::HookKey(key) if key.hook == 0 => return Ok(()),
             _ => {}
         }
         let (operation, file) = (&record.operation, self.file_of(record));

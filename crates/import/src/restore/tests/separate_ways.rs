@@ -246,12 +246,14 @@ fn follows_another_thing(subject: &str, property: &str, before: &Facts, after: &
         // Deleted channels come back, and nobody can describe an empty private one.
         _ if subject.starts_with('#') && appears_or_goes(subject) => true,
         "pinned" | "reaction" | "file" | "command" | "description" | "addresses" => appears_or_goes(subject),
+        // An edit takes the preview of the earlier text away.
+        "preview" if has_changed(subject, "text") => true,
         // These are read as the author of the message, who may have lost or regained access.
         "controls" | "preview" | "thread_title" => {
             appears_or_goes(subject) || has_changed(subject, "readable")
         }
         // These are shown only while their conversation is.
-        "level" | "favourite" | "sorted" => {
+        "level" | "any_hour" | "favourite" | "sorted" => {
             appears_or_goes(rest)
                 || has_changed(rest, &format!("member {subject}"))
                 || has_changed(subject, "guest")

@@ -222,6 +222,12 @@ fn a_restored_hook_goes_on_with_its_keys_and_settings() {
         let texts =
             page["messages"].as_array().expect("a list").iter().filter_map(|it| it["message"].as_str());
         assert_eq!(Vec::from_iter(texts), ["disk up", "network up"]);
+
+        restored.must("ana", "revoke_token", json!({ "id": hook }));
+        let before = restored.state.last_applied();
+        import(&mut restored, &stream(exported(&mut chat))).expect("it can be repeated");
+        assert_eq!(restored.state.last_applied(), before, "an ended key is not imported again");
+        assert!(!String::from_utf8_lossy(&exported(&mut restored)).contains("hook_key"));
     }
 }
 
