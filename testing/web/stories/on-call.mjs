@@ -79,6 +79,6 @@ test('a webhook gets its settings, and its alert is one message that changes', a
   await deliver(alerts('resolved', 'critical'));
   assert.notEqual(await barOf('Resolvido'), red);
   await gone(page, message('Disparado'));
-  await page.click(`${message('Resolvido')} .replies:has-text("1 resposta")`);
+  await page.click(`${message('Resolvido')} .replies:has-text("2 respostas")`);
   await page.waitForSelector(message('Resolvido: The disk is full', PANEL));
 });

@@ -396,6 +396,7 @@ fn the_newer_decision_wins_nothing_erased_returns_and_a_second_import_changes_no
         "file_text",
         "call_answer",
         "delete_creations",
+        "report",
     ]);
     // The team has an administrator from the start. `people` restores a chat that was set up.
     covered.insert("setup");
