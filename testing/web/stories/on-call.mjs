@@ -80,5 +80,5 @@ test('a webhook gets its settings, and its alert is one message that changes', a
   assert.notEqual(await barOf('Resolvido'), red);
   await gone(page, message('Disparado'));
   await page.click(`${message('Resolvido')} .replies:has-text("2 respostas")`);
-  await page.waitForSelector(message('Resolvido: The disk is full', PANEL));
+  for (const state of ['Disparado', 'Resolvido']) await page.waitForSelector(`${message(state, PANEL)} li:has-text("The disk is full")`);
 });
