@@ -18,7 +18,7 @@ import tempfile
 import threading
 import time
 import urllib.request
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from pathlib import Path
 
 import apprise
@@ -172,7 +172,7 @@ def each_group_has_one_message(checks, chat):
         return sorted((message["color"], message["message"].splitlines()[0]) for message in chat.posted())
 
     def step(alerts, has_ended, expected):
-        now = datetime.now(timezone.utc).isoformat()
+        now = datetime.now(UTC).isoformat()
         bodies = [
             {
                 "labels": {"alertname": f"Disk{number}", "instance": instance},
