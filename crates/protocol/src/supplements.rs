@@ -1,4 +1,4 @@
-use super::operation::Operation;
+use super::operation::{HookKey, Operation};
 
 impl Operation {
     /// If it is a supplement, the number that tells it from others of its kind with the same time and clock.
@@ -8,6 +8,17 @@ impl Operation {
             Self::PastCalls(calls) => Some(calls.number),
             Self::HookKey(key) => Some(key.state.key),
             _ => None,
+        }
+    }
+
+    /// Whether a restore would gain nothing from it. An export has such records to show an import what the chat does not lack, but no
+    /// backup holds them.
+    pub fn is_blank(&self) -> bool {
+        match self {
+            Self::SaveMarkers(batch) => batch.markers.is_empty(),
+            Self::PastCalls(calls) => calls.users.is_empty(),
+            Self::HookKey(key) => key.hook == HookKey::ENDED,
+            _ => false,
         }
     }
 }

@@ -143,13 +143,12 @@ fn keep(chat: &mut ChatState, hook: u64, keyed: KeyedMessage) {
     chat.programs.hooks.put(hook, keyed);
 }
 
-/// The record by which a backup keeps the state that an entry has set, while its message has that key.
-///
-/// Once a restored key has ended, a record without a hook shows an import that the chat does not lack it. No backup holds that.
+/// The record by which a backup keeps the state that an entry has set, while its message has that key. A restored key that has
+/// ended gets a [blank](Operation::is_blank) record.
 pub(crate) fn key_for_backup(chat: &ChatState, entry: &Entry) -> Option<HookKey> {
     present_key(chat, entry).or_else(|| {
         let Operation::HookKey(ended) = entry.payload.operation()? else { return None };
-        Some(HookKey { hook: 0, channel: None, ..ended.clone() })
+        Some(HookKey { hook: HookKey::ENDED, channel: None, ..ended.clone() })
     })
 }
 

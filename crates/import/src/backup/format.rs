@@ -126,11 +126,8 @@ impl<'a, S: Sink> Writer<'a, S> {
     }
 
     pub(crate) fn write(&mut self, record: &Record, provenance: Option<&Provenance>) -> io::Result<()> {
-        match &record.operation {
-            Operation::SaveMarkers(batch) if batch.markers.is_empty() => return Ok(()),
-            Operation::PastCalls(calls) if calls.users.is_empty() => return Ok(()),
-            Operation::HookKey(key) if key.hook == 0 => return Ok(()),
-            _ => {}
+        if record.operation.is_blank() {
+            return Ok(());
         }
         let (operation, file) = (&record.operation, self.file_of(record));
         let service = match (file, operation) {

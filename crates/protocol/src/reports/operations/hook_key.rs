@@ -20,6 +20,11 @@ pub struct HookKey {
     pub state: Box<ReportedState>,
 }
 
+impl HookKey {
+    /// The `hook` of a key that has ended since it was restored. No token has this id.
+    pub const ENDED: u64 = 0;
+}
+
 impl OperationHandler for HookKey {
     fn facts() -> OperationFacts {
         OperationFacts {
