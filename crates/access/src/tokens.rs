@@ -91,7 +91,7 @@ impl Received {
                 Ok(())
             }
             (Some((user, _)), Body::Write(Operation::Report(report))) => {
-                report.0.hook = id.unwrap_or(0);
+                (report.0.hook, report.0.silence) = (id.unwrap_or(0), None);
                 (self.author, self.authenticated_user) = (Some(chat.accounts.account_name(user)), Some(user));
                 Ok(())
             }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use papo_chat::reports::{self, ReportWrite};
+use papo_chat::reports::{self, ReportWrite, SilenceWrite};
 use papo_chat::schedule;
 use papo_protocol::clock::timestamp;
 use papo_protocol::log::Index;
@@ -45,6 +45,17 @@ impl MemoryChat {
     pub fn log_for_report(&mut self, write: ReportWrite) -> Result<Index, Refusal> {
         let author = self.state.accounts.account_name(write.author);
         self.append(Some(&author), true, None, write.payload(&self.state, |_| {}))
+    }
+
+    /// Logs what the watch of a coordinator has found.
+    pub fn log_for_silence(&mut self, write: SilenceWrite) -> Result<Index, Refusal> {
+        match write {
+            SilenceWrite::Post(write) => self.log_for_report(*write),
+            SilenceWrite::Measure { author, report } => {
+                let author = self.state.accounts.account_name(author);
+                self.append(Some(&author), true, None, Operation::from(report).into())
+            }
+        }
     }
 
     /// Logs the next times of what repeats, as a coordinator does.

@@ -20,8 +20,10 @@ pub(crate) struct Hook {
     pub(crate) language: Option<MailLanguage>,
     /// The longest pause between two calls, in seconds.
     pub(crate) expect_every: Option<u32>,
-    /// The entry from which the present pause counts: the last call, or the settings that began to expect calls.
+    /// The entry that last began or measured the present pause: a call, the settings that began to expect calls, or a report of silence.
     pub(crate) waits_since: Index,
+    /// How long the pause was at that entry, in seconds.
+    pub(crate) waited: u32,
     pub(crate) last_call: Index,
     /// The message which says that its calls have stopped, until the chat has said that they are back.
     pub(crate) alarm: Option<Index>,

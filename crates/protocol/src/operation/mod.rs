@@ -40,7 +40,7 @@ pub use super::messages::operations::color::{Color, ColorChange};
 pub use super::messages::operations::controls::SetControlsFields;
 pub use super::messages::operations::extensions::{EVERYBODY, Extensions, Mentions, MentionsAll};
 pub use super::previews::operations::add_preview::AddPreviewFields;
-pub use super::reports::operations::report::{ReportFields, Wording};
+pub use super::reports::operations::report::{ReportFields, Silence, Wording};
 pub use super::schedule::operations::schedule::{ScheduleFields, ScheduledAdditions};
 pub use crate::credentials::operations::subscribe::SubscribeFields;
 pub use crate::preferences::operations::notify::LevelChoice;

@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 use papo_access::report_payload;
 use papo_chat::replica::RequestToken;
-use papo_chat::reports::SilenceWatch;
+use papo_chat::reports::{SilenceWatch, SilenceWrite};
+use papo_protocol::Operation;
 use papo_protocol::clock::Instant;
 
 use super::SOON;
@@ -26,13 +27,17 @@ impl Silences {
             return;
         }
         self.next_look = cx.now.instant + SOON;
-        let due = self.watch.look(cx.replica.chat(), cx.now.instant);
+        let due = self.watch.look(cx.replica.chat(), cx.now.instant, cx.replica.coordinates());
         if !cx.replica.coordinates() || !self.writes.is_empty() {
             return;
         }
         for write in due.into_iter().take(AT_ONCE) {
-            let author = write.author;
-            let payload = report_payload(cx.replica.chat(), write, &|_| false);
+            let (author, payload) = match write {
+                SilenceWrite::Post(write) => {
+                    (write.author, report_payload(cx.replica.chat(), *write, &|_| false))
+                }
+                SilenceWrite::Measure { author, report } => (author, Operation::from(report).into()),
+            };
             self.writes.insert(cx.write(Some(author), payload));
         }
     }

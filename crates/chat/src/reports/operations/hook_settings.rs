@@ -32,7 +32,7 @@ impl Rule for SetHookSettings {
         }
         let hook = chat.programs.hooks.get_mut(self.id);
         if hook.expect_every != self.expect_every {
-            hook.waits_since = context.index;
+            (hook.waits_since, hook.waited) = (context.index, 0);
         }
         (hook.notify, hook.expect_every, hook.language) = (notify, self.expect_every, self.language);
         accounts::note_person(chat, context.author);

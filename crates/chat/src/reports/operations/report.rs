@@ -18,6 +18,9 @@ impl Rule for Report {
         context.require_native()?;
         let hook = self.0.hook;
         reports::require_hook(chat, hook, context)?;
+        if let Some(silence) = self.0.silence {
+            return reports::note_silence(chat, hook, silence, context.index);
+        }
         if let Some(state) = &self.0.state {
             // The servidor that took it for a repeat may have lagged behind.
             if reports::next_step(chat, hook, state) != Step::Nothing {

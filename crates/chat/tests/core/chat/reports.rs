@@ -34,9 +34,9 @@ fn with_text(hook: u64, state: ReportedState, text: &str) -> ReportFields {
     ReportFields {
         hook,
         state: Some(ReportedState { digest, ..state }),
-        color: None,
         english: Some(wording(text)),
         portuguese: Some(wording(&format!("em português: {text}"))),
+        ..ReportFields::default()
     }
 }
 
@@ -287,8 +287,8 @@ fn watch_for(chat: &mut MemoryChat, watch: &mut SilenceWatch, seconds: u64) -> u
     let mut writes = 0;
     for _ in 0..seconds {
         chat.now = chat.now + Duration::from_secs(1);
-        for write in watch.look(&chat.state, chat.now) {
-            chat.log_for_report(write).expect("nothing has overtaken it");
+        for write in watch.look(&chat.state, chat.now, true) {
+            chat.log_for_silence(write).expect("nothing has overtaken it");
             writes += 1;
         }
     }
@@ -353,7 +353,62 @@ fn neither_an_outage_nor_a_jump_of_the_clock_raises_an_alarm_and_a_failover_dela
 fn a_call_overtakes_an_alarm_that_is_on_its_way() {
     let (mut chat, hook, mut watch) = watched_team();
     watch_for(&mut chat, &mut watch, 74);
-    let alarm = watch.look(&chat.state, chat.now + Duration::from_secs(1)).pop().expect("it is due");
+    let alarm = watch.look(&chat.state, chat.now + Duration::from_secs(1), true).pop().expect("it is due");
     deliver(&mut chat, ReportFields { hook, ..ReportFields::default() });
-    assert_eq!(chat.log_for_report(alarm), Err(Refusal::ReportOvertaken));
+    assert_eq!(chat.log_for_silence(alarm), Err(Refusal::ReportOvertaken));
+}
+
+const HOUR: u64 = 3600;
+
+/// The hook expects a call every four hours, and has had none for three and a half.
+fn long_pause() -> (MemoryChat, u64, SilenceWatch) {
+    let (mut chat, hook, mut watch) = watched_team();
+    chat.must("ana", "hook_settings", json!({"id": hook, "expect_every": 4 * HOUR}));
+    assert_eq!(watch_for(&mut chat, &mut watch, 3 * HOUR + HOUR / 2), 3, "the pause is logged every hour");
+    (chat, hook, watch)
+}
+
+/// Returns a servidor that has restarted, and has followed `coordinator` for some seconds.
+fn restart_beside(chat: &mut MemoryChat, coordinator: &mut SilenceWatch) -> SilenceWatch {
+    let mut follower = SilenceWatch::default();
+    for _ in 0..5 {
+        watch_for(chat, coordinator, 1);
+        follower.look(&chat.state, chat.now, false);
+    }
+    follower
+}
+
+#[test]
+fn servidores_that_restart_in_turn_delay_an_alarm_by_less_than_an_hour() {
+    let (mut chat, _, mut watch) = long_pause();
+    let mut restarted = restart_beside(&mut chat, &mut watch);
+    watch_for(&mut chat, &mut restarted, HOUR);
+    assert_eq!(shown(&mut chat).len(), 0);
+    watch_for(&mut chat, &mut restarted, HOUR / 2);
+    assert_eq!(shown(&mut chat).len(), 1);
+}
+
+#[test]
+fn an_outage_or_a_call_ends_a_logged_pause_for_every_later_coordinator() {
+    for is_outage in [true, false] {
+        let (mut chat, hook, mut watch) = long_pause();
+        if is_outage {
+            watch = SilenceWatch::default();
+        } else {
+            deliver(&mut chat, ReportFields { hook, ..ReportFields::default() });
+        }
+        let mut restarted = restart_beside(&mut chat, &mut watch);
+        watch_for(&mut chat, &mut restarted, 4 * HOUR);
+        assert_eq!(shown(&mut chat).len(), 0);
+        watch_for(&mut chat, &mut restarted, HOUR / 2);
+        assert_eq!(shown(&mut chat).len(), 1);
+    }
+}
+
+#[test]
+fn a_call_overtakes_the_measure_of_a_pause() {
+    let (mut chat, hook, _) = long_pause();
+    let measure = SilenceWatch::default().look(&chat.state, chat.now, true).pop().expect("the chat was down");
+    deliver(&mut chat, ReportFields { hook, ..ReportFields::default() });
+    assert_eq!(chat.log_for_silence(measure), Err(Refusal::ReportOvertaken));
 }

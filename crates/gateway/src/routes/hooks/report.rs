@@ -83,6 +83,6 @@ fn fields(token: &str, notice: &Notice) -> ReportFields {
         color: Some(Color(notice.color)),
         english: Some(wording(&notice.english)),
         portuguese: (notice.portuguese != notice.english).then(|| wording(&notice.portuguese)),
-        hook: 0,
+        ..ReportFields::default()
     }
 }

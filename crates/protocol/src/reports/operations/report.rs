@@ -3,7 +3,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::ReportedState;
 use crate::consequences::Effects;
-use crate::log::{NameRef, Text};
+use crate::log::{Index, NameRef, Text};
 use crate::operation::invalid::require;
 use crate::operation::{Color, Field, InvalidKey, OperationFacts, OperationHandler, Requester};
 
@@ -28,6 +28,18 @@ pub struct ReportFields {
     /// The id of the hook. Set by the servidor; a client's value is ignored.
     #[schemars(skip)]
     pub hook: u64,
+    /// Set if the coordinator reports that no call has come. A client's value is ignored.
+    #[schemars(skip)]
+    pub silence: Option<Silence>,
+}
+
+/// How long a hook has had no call, while the chat was up without a break.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct Silence {
+    /// The entry that last began or measured it. A later one makes this report void.
+    pub follows: Index,
+    /// Its whole length so far.
+    pub seconds: u32,
 }
 
 /// The texts of a report in one language.
