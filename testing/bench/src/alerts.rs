@@ -1,18 +1,20 @@
 //! Measures what a storm of alerts costs other writers. Calm and stormy turns alternate in one system.
 
 use std::fmt;
+use std::io::{self, ErrorKind, Read, Write};
+use std::net::TcpStream;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::thread;
 use std::time::{Duration, Instant};
 
+use papo_kit::PlainClient;
 use papo_kit::cluster::{Cluster, Gateway, local};
-use papo_kit::{PlainClient, post};
 use papo_service::Failure;
 use serde::Serialize;
 use serde_json::{Value, json};
 
 use crate::clients::{self, Measurement};
-use crate::connection::Server;
+use crate::connection::{Server, is_whole};
 use crate::rounds::{self, Spread};
 use crate::{Bench, system, throughput, writes};
 
@@ -122,17 +124,33 @@ impl Storm {
     /// Sends one sender's share, and returns how many deliveries got `ok`.
     fn send(&self, mut due: Instant, is_over: &AtomicBool) -> u32 {
         let groups = std::iter::repeat_with(|| self.next_group.fetch_add(1, Ordering::Relaxed));
+        // Alertmanager keeps its connections too.
+        let mut stream = TcpStream::connect(local(self.port)).expect("the gateway listens");
         let mut delivered = 0;
         for body in groups.flat_map(life_of_a_group) {
             thread::sleep(due.saturating_duration_since(Instant::now()));
             if is_over.load(Ordering::Relaxed) {
                 break;
             }
-            delivered +=
-                u32::from(post(self.port, &self.path, &body).is_some_and(|answer| answer.status == 200));
+            delivered += u32::from(self.deliver(&mut stream, &body.to_string()).unwrap_or(false));
             due += Duration::from_secs(1) * SENDERS / RATE;
         }
         delivered
+    }
+
+    /// Returns whether the answer is `ok`.
+    fn deliver(&self, stream: &mut TcpStream, body: &str) -> io::Result<bool> {
+        let head =
+            format!("POST {} HTTP/1.1\r\nhost: localhost\r\ncontent-length: {}", self.path, body.len());
+        stream.write_all(format!("{head}\r\n\r\n{body}").as_bytes())?;
+        let (mut answer, mut buffer) = (Vec::new(), [0; 2048]);
+        while !is_whole(&answer) {
+            match stream.read(&mut buffer)? {
+                0 => return Err(ErrorKind::UnexpectedEof.into()),
+                count => answer.extend(&buffer[..count]),
+            }
+        }
+        Ok(answer.starts_with(b"HTTP/1.1 200"))
     }
 }
 

@@ -95,7 +95,7 @@ impl Connection {
 }
 
 /// Whether an HTTP response has the whole body that it announces.
-fn is_whole(response: &[u8]) -> bool {
+pub(crate) fn is_whole(response: &[u8]) -> bool {
     let missing = || {
         let (head, body) = str::from_utf8(response).ok()?.split_once("\r\n\r\n")?;
         let length: usize =
