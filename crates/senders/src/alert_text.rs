@@ -62,18 +62,18 @@ impl Writer<'_> {
     }
 
     fn first_line(&self) -> String {
-        let name = self.common.get("alertname").map(|name| markdown::name(name)).unwrap_or_default();
         let count = match self.severity {
             Severity::Resolved => self.resolved.len(),
             _ => self.firing.len(),
         };
         let group_labels = self.group.group_labels.iter().filter(|(name, _)| !self.is_in_headline(name));
-        row([
-            headline(self.state(), &name),
-            self.severity().to_owned(),
-            self.count(count),
-            labels(group_labels),
-        ])
+        row([self.headline(), self.severity().to_owned(), self.count(count), labels(group_labels)])
+    }
+
+    /// A reply has it too, because its notification shows nothing of the message.
+    fn headline(&self) -> String {
+        let name = self.common.get("alertname").map(|name| markdown::name(name)).unwrap_or_default();
+        headline(self.state(), &name)
     }
 
     fn count(&self, listed: usize) -> String {
@@ -182,13 +182,9 @@ impl Writer<'_> {
         let resolved = self.language.pick("Resolved", "Resolvido");
         let mut lines = Vec::new();
         if self.severity == Severity::Resolved {
-            lines.push(headline(resolved, ""));
+            lines.push(self.headline());
         } else {
-            lines.push(row([
-                headline(self.state(), ""),
-                self.severity().to_owned(),
-                self.count(self.firing.len()),
-            ]));
+            lines.push(row([self.headline(), self.severity().to_owned(), self.count(self.firing.len())]));
         }
         // A firing that is older than a resolution was probably reported before.
         let last_resolution = self.resolved.iter().filter_map(|alert| alert.time()).max();

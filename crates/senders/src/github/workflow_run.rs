@@ -87,8 +87,9 @@ impl Payload {
         let run = &self.workflow_run;
         let workflow = self.workflow.as_ref().map(|workflow| &workflow.name).or(run.name.as_ref());
         let fork = run.head_repository.as_ref().filter(|head| head.id != self.repository.id);
+        let title = headline(state, &name(workflow.map_or("", String::as_str)));
         let first_line = row([
-            headline(state, &name(workflow.map_or("", String::as_str))),
+            title.clone(),
             name(&self.repository.full_name),
             name(run.head_branch.as_deref().unwrap_or_default()),
             fork.map(|fork| format!("fork {}", name(&fork.full_name))).unwrap_or_default(),
@@ -102,7 +103,7 @@ impl Payload {
         ]);
         Wording {
             message: markdown::text([first_line, details.clone()]),
-            history: markdown::text([row([headline(state, ""), details])]),
+            history: markdown::text([row([title, details])]),
         }
     }
 }

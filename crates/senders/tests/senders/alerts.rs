@@ -54,7 +54,7 @@ fn a_group_lists_its_firing_alerts_newest_first() {
     );
     assert_eq!(
         notice.portuguese.history,
-        "**Disparado** · aviso · 2 alertas\n- Mais recente: db2 is full · host=db2\n- Resolvido: db3 is full · host=db3"
+        "**Disparado: DiskFull** · aviso · 2 alertas\n- Mais recente: db2 is full · host=db2\n- Resolvido: db3 is full · host=db3"
     );
     assert_eq!((notice.severity, notice.time, notice.step), (Severity::Warning, Some(5 * MINUTE), 4));
     assert_eq!(notice.parts.iter().map(|part| part.is_over).collect::<Vec<_>>(), [false, false, true]);
