@@ -77,6 +77,9 @@ impl SilenceWatch {
         for (id, hook) in chat.programs.hooks.all().filter(|(_, hook)| hook.counts_calls()) {
             let Some(token) = chat.programs.token(id) else { continue };
             if token.channel().is_none_or(|channel| chat.channels.is_archived(channel)) {
+                // Deliveries are refused meanwhile, so the pause begins anew afterwards.
+                self.pauses
+                    .insert(id, Pause { entry: hook.waits_since, seen_at: now, before: Duration::ZERO });
                 continue;
             }
             let known = earlier.remove(&id).filter(|pause| pause.entry == hook.waits_since && !was_down);

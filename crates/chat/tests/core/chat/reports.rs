@@ -406,6 +406,18 @@ fn an_outage_or_a_call_ends_a_logged_pause_for_every_later_coordinator() {
 }
 
 #[test]
+fn a_pause_begins_anew_when_its_channel_leaves_the_archive() {
+    let (mut chat, _, mut watch) = long_pause();
+    chat.must("ana", "archive", json!({"channel": "geral"}));
+    assert_eq!(watch_for(&mut chat, &mut watch, 5 * HOUR), 0);
+    chat.must("ana", "unarchive", json!({"channel": "geral"}));
+    watch_for(&mut chat, &mut watch, 4 * HOUR);
+    assert_eq!(shown(&mut chat).len(), 0);
+    watch_for(&mut chat, &mut watch, HOUR / 2);
+    assert_eq!(shown(&mut chat).len(), 1);
+}
+
+#[test]
 fn a_call_overtakes_the_measure_of_a_pause() {
     let (mut chat, hook, _) = long_pause();
     let measure = SilenceWatch::default().look(&chat.state, chat.now, true).pop().expect("the chat was down");
