@@ -155,6 +155,7 @@ fn a_release_links_to_its_notes() {
 fn a_second_attempt_resolves_a_failed_run_but_a_fork_does_not() {
     let failed = read("workflow_run", &run("failure"));
     assert_eq!((failed.severity, failed.only_updates), (Severity::Critical, false));
+    assert_eq!(failed.english.history, "**Failed: CI** · [Run #9](https://g/run) · Fix it");
     let mut payload = run("success");
     payload["workflow_run"]["run_attempt"] = json!(2);
     let passed = read("workflow_run", &payload);
