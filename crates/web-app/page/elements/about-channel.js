@@ -10,6 +10,7 @@ import { t } from '../settings.js';
 import { drawLinked } from './formatted.js';
 import { personRow } from './member-list.js';
 import { replacerOf } from './returned.js';
+import { channelNote } from './team-file.js';
 import { View } from './view.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
@@ -52,7 +53,7 @@ function subjectSection(client, conversation) {
   if (!subject && !mayEdit) return false;
   const action = mayEdit && button(texts.edit, () => editSubject(client, conversation), '', { name: 'edit-subject', 'aria-label': texts.editSubject });
   const text = subject ? h('p', { dir: 'auto', 'data-part': 'subject' }, drawLinked(subject)) : h('p', { class: 'hint' }, t.about.noSubject);
-  return section({ title: t.about.subject, action, level: 'h3' }, text);
+  return section({ title: t.about.subject, action, level: 'h3' }, text, mayEdit && channelNote(conversation, 'subject'));
 }
 
 /** @param {Client} client @param {Conversation} channel @returns {void} */
@@ -60,7 +61,7 @@ function editSubject(client, channel) {
   const { about } = channel;
   const replace = replacerOf(client, channel, 'subject');
   const input = h('input', { name: 'subject', defaultValue: about?.subject ?? '', dir: 'auto', maxLength: 300, autocomplete: 'off', autofocus: true });
-  ask({ title: texts.editSubject, text: texts.subjectText, action: t.save }, field(t.about.subject, input), async () => {
+  ask({ title: texts.editSubject, text: texts.subjectText, action: t.save }, [field(t.about.subject, input), channelNote(channel, 'subject')], async () => {
     const subject = input.value.trim();
     if (subject !== input.defaultValue) await replace({ subject });
   });
@@ -81,6 +82,7 @@ function factsOf(client, conversation) {
     !!handle && fact('people', t.handles.calls(isolate(`@${handle}`))),
     !!about?.isDefault && fact('personAdd', texts.isDefault),
     retention.hasAnswer && fact('clock', t.retention.here(retention.daysOf(conversation))),
+    !!about?.declared && fact('file', t.teamFile.channel),
   ];
 }
 

@@ -45,11 +45,12 @@ function sentence({ people }, event) {
   const other = event.other ? people.inFull(event.other) : people.deletedLabel;
   const nameless = (/** @type {number} */ n) => (n === channels.indexOf('') && deleted.channel) || texts.deletedChannel;
   const channel = list.format(channels.map((name, n) => (name ? `#${isolate(name)}` : nameless(n))));
+  const group = event.group && isolate(event.group);
   const shown = (time = '') => time && moment.format(new Date(time));
   const limits = event.export && { ...event.export, since: shown(event.export.since), until: shown(event.export.until) };
   // A newer servidor may know more actions.
   const [, describe = () => `${action} ${user} ${channel}`] = texts.actions[action] ?? [];
-  return `${actor} ${describe({ ...event, user, other, isSelf: actor === user, channel, until: endText(event.until), export: limits }).trim()}`;
+  return `${actor} ${describe({ ...event, user, other, group, isSelf: actor === user, channel, until: endText(event.until), export: limits }).trim()}`;
 }
 
 /** Lists and filters the audit trail. */

@@ -7,6 +7,7 @@ import { t } from '../settings.js';
 import { BotScreen } from './bot/screen.js';
 import { nameForm, SecretsView } from './secrets.js';
 import { drawSymbol } from './symbol.js';
+import { teamFileTag } from './team-file.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 
@@ -50,12 +51,17 @@ class Bots extends SecretsView {
     const label = people.label(bot);
     const facts = [removed && t.team.people.removed, owner && t.tokens.botOf(people.inSentence(owner)), texts.tokens(this.tokensOf(bot).length)];
     const look = { symbol: drawSymbol('bot', label, avatar), title: label, detail: facts.filter(Boolean).join(' · '), end: icon('forward') };
-    return row({ ...look, press: () => this.#open(bot) }, { class: removed && 'is-past', 'aria-haspopup': 'dialog' });
+    return row({ ...look, tags: teamFileTag(this.#isDeclared(bot)), press: () => this.#open(bot) }, { class: removed && 'is-past', 'aria-haspopup': 'dialog' });
+  }
+
+  /** @param {string} bot @returns {boolean} */
+  #isDeclared(bot) {
+    return !!this.answer?.declared_bots?.includes(bot);
   }
 
   /** @param {string} bot is empty for a new one */
   #open(bot) {
-    new BotScreen(this.client, bot).dialog.addEventListener('close', () => this.fetch());
+    new BotScreen(this.client, bot, this.#isDeclared(bot)).dialog.addEventListener('close', () => this.fetch());
   }
 
   /** @param {string} name @returns {Promise<void>} */

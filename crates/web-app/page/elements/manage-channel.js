@@ -18,6 +18,7 @@ import { openManagement } from './manage-person.js';
 import { PersonInput } from './person-input.js';
 import { retentionSection } from './retention.js';
 import { replacerOf } from './returned.js';
+import { channelNote } from './team-file.js';
 import { View } from './view.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
@@ -73,7 +74,7 @@ export class ConversationSettings extends View {
     const { default: title, defaultHint: hint } = t.team.channels;
     const onchange = () => this.client.attempt(this.#setDefault(!checked));
     const box = h('input', { type: 'checkbox', name: 'default', checked, 'aria-label': title, onchange });
-    return section({ title, hint, action: h('label', { class: 'box' }, box), level: 'h3' });
+    return section({ title, hint, action: h('label', { class: 'box' }, box), level: 'h3' }, channelNote(this.#conversation, 'default'));
   }
 
   /** @param {boolean} isDefault @returns {Promise<void>} */
@@ -102,7 +103,7 @@ function actionSection(client, channel, service) {
   // A button's label must contain its visible word.
   const label = { ...t.manage, ...texts.labels }[service];
   const action = button(texts.actions[service], press, '', { name: service, 'aria-label': label });
-  return section({ ...captionOf(client, channel, service), action, level: 'h3' });
+  return section({ ...captionOf(client, channel, service), action, level: 'h3' }, service === 'transfer' && channelNote(channel, 'owner'));
 }
 
 /** A setting's name, and its present value or its effect. @param {Client} client @param {Conversation} channel @param {keyof typeof ACTIONS} service @returns {{title: string, hint?: string}} */
@@ -170,7 +171,8 @@ async function transfer(client, channel) {
       throw client.people.get(user)?.removed ? complaint(t.manage.removedOwner(client.people.inSentence(user))) : failure;
     });
   };
-  ask({ title: t.manage.transfer, text: t.manage.transferText, action: t.manage.transfer }, owner.element, submit);
+  const text = channel.about?.owner ? t.manage.transferText : t.manage.firstOwnerText;
+  ask({ title: t.manage.transfer, text, action: t.manage.transfer }, [channelNote(channel, 'owner'), owner.element], submit);
 }
 
 /** @param {Client} client @param {Conversation} channel @returns {Promise<void>} */

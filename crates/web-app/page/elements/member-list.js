@@ -12,6 +12,7 @@ import { watchListed } from './people-list.js';
 import { openPersonCard } from './person-card.js';
 import { PersonInput } from './person-input.js';
 import { botTag, deactivatedTag, drawSymbol, guestTag, kindOfPerson } from './symbol.js';
+import { TieList } from './user-groups/ties.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 /** @typedef {import('../logic/store.js').Conversation} Conversation */
@@ -36,7 +37,7 @@ export class MemberList extends FoundList {
 
   build() {
     this.className = 'sections';
-    this.replaceChildren(this.#filter, this.#summary, this.list, this.end);
+    this.replaceChildren(new TieList(this.client, this.#channel), this.#filter, this.#summary, this.list, this.end);
     this.keepCurrent(() => this.client.people.refresh());
   }
 

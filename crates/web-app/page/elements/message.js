@@ -217,8 +217,9 @@ const shortDayName = (date) => (dayName(date) === t.timeline.yesterday ? t.timel
 /** The sentence for an operation that is not a message. @param {Entry} entry @param {Client} client */
 function sentence(entry, { people }) {
   const { service } = entry;
-  const [from, user] = [entry.from, entry.user ?? ''].map((name) => people.inSentence(name));
-  const [subject, title] = [entry.subject, entry.title].map((text) => text && isolate(text));
+  const [author, user] = [entry.from, entry.user ?? ''].map((name) => people.inSentence(name));
+  const from = author || t.audit.sources.operator;
+  const [subject, title, group] = [entry.subject, entry.title, entry.group].map((text) => text && isolate(text));
   switch (service) {
     case 'subject':
       return t.timeline.subject(from, subject);
@@ -236,6 +237,8 @@ function sentence(entry, { people }) {
       return t.retention.event(from, Number(entry.days ?? 0));
     case 'announcements':
       return t.team.announcements[entry.remove ? 'opened' : 'restricted'](from);
+    case 'tie':
+      return t.userGroups[entry.remove ? 'untied' : 'tied'](from, group);
     default:
       return `${from}: ${service}`;
   }

@@ -10,7 +10,7 @@ import { OptionList } from './option-list.js';
  * @property {string} placeholder
  * @property {string} nothing
  * @property {Item[]} [items]
- * @property {import('./offers.js').Offers} [offers]  Brings the items instead, and follows the chat.
+ * @property {Pick<import('./offers.js').Offers, 'find' | 'follow' | 'settled'>} [offers]  Brings the items instead, and follows the chat.
  * @property {(typed: string) => void} [search]  With it, the caller finds the items, and passes them to `update`.
  * @property {import('./option-list.js').Options['extra']} [extra]
  * @property {HTMLElement} [anchor]  Makes it a popover.

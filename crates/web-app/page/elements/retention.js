@@ -7,6 +7,7 @@ import { field, form, section } from '../parts/forms.js';
 import { cancelButton } from '../parts/submission.js';
 import { t } from '../settings.js';
 import { timeFormat } from '../time.js';
+import { channelNote, chatNote } from './team-file.js';
 import { View } from './view.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
@@ -24,12 +25,15 @@ function describe({ retention }, channel) {
   return days === retention.ownDaysOf(channel) ? t.retention.here(days) : `${t.retention.here(days)} ${t.retention.byChat}`;
 }
 
+/** @param {Client} client @param {Conversation} [channel] @returns {HTMLElement | false} */
+const noteOf = (client, channel) => (channel ? channelNote(channel, 'retention') : chatNote(client, 'retention'));
+
 /** The present limit, for a view to render. @param {Client} client @param {Conversation} [channel] without one, it is about the whole chat @returns {HTMLElement} */
 export function retentionPart(client, channel) {
   const mayChange = channel ? client.may(channel, 'retention') : client.retention.maySet;
   const options = { name: 'retention', 'aria-label': t.retention.changeFully };
   const action = mayChange && button(t.retention.change, () => openRetention(client, channel), '', options);
-  return section({ title: t.retention.title, hint: describe(client, channel), action, level: channel ? 'h3' : 'h2' });
+  return section({ title: t.retention.title, hint: describe(client, channel), action, level: channel ? 'h3' : 'h2' }, noteOf(client, channel));
 }
 
 class RetentionSection extends View {
@@ -75,6 +79,7 @@ function openRetention(client, channel) {
       h('label', { class: 'check' }, keeps, ofChat ? texts.likeChat(ofChat) : texts.keep), h('label', { class: 'check' }, erases, texts.erase)),
     age,
     ofChat > 0 && h('p', { class: 'hint' }, texts.shorter),
+    noteOf(client, channel),
     h('div', { class: 'buttons' }, cancelButton(() => dialog.close()), h('button', { class: 'primary' }, t.save))));
   showAge();
 }

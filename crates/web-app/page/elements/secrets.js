@@ -14,6 +14,7 @@ import { withCode } from './code.js';
 import { complaint, explain } from './complaint.js';
 import { copyField } from './copy.js';
 import { momentText } from './page.js';
+import { teamFileTag } from './team-file.js';
 import { View } from './view.js';
 
 /** @typedef {import('../logic/tokens.js').Token & {by?: string, onlyReads?: boolean, isPaused?: boolean}} Token */
@@ -25,7 +26,7 @@ let forms = 0;
 export class SecretsView extends View {
   /** The keys of the request. */
   keys = {};
-  /** @type {{tokens: Token[], bots?: string[], may_create_bot?: boolean} | undefined} */
+  /** @type {{tokens: Token[], bots?: string[], declared_bots?: string[], may_create_bot?: boolean} | undefined} */
   answer;
   /** Says why there is no list. */
   note = h('p', { class: 'hint', role: 'status' }, t.loading);
@@ -42,9 +43,9 @@ export class SecretsView extends View {
   async fetch() {
     const number = ++this.#fetches;
     try {
-      const { tokens = [], bots, may_create_bot } = await this.client.connection.ask('tokens', this.keys);
+      const { tokens = [], bots, declared_bots, may_create_bot } = await this.client.connection.ask('tokens', this.keys);
       await this.#markReadTokens(tokens);
-      if (number === this.#fetches) this.answer = { tokens, bots, may_create_bot };
+      if (number === this.#fetches) this.answer = { tokens, bots, declared_bots, may_create_bot };
       redraw(this.note);
     } catch (/** @type {any} */ failure) {
       redraw(this.note, t.errorText(failure));
@@ -119,14 +120,16 @@ export class SecretsView extends View {
   }
 
   /** @param {Token} token @param {Extras} [extras] @returns {HTMLElement} */
-  #draw({ id, name, created, by, onlyReads, isPaused }, { tag, details = [], action } = {}) {
+  #draw({ id, name, created, by, onlyReads, isPaused, declared }, { tag, details = [], action } = {}) {
     const texts = t.tokens;
     const origin = texts.created(momentText(created), by && this.client.people.inSentence(by));
     const detail = [isPaused && texts.paused, ...details, origin].filter(Boolean).join(' · ');
+    const text = declared ? `${texts.revokeText} ${t.teamFile.needsToken}` : texts.revokeText;
     const revoke = async () => {
-      if (await confirm({ title: texts.revokeTitle(isolate(name)), text: texts.revokeText, action: texts.revoke })) await this.change('revoke_token', { id });
+      if (await confirm({ title: texts.revokeTitle(isolate(name)), text, action: texts.revoke })) await this.change('revoke_token', { id });
     };
-    return h('li', null, row({ symbol: 'key', title: name, tags: [onlyReads && h('span', { class: 'guest-tag' }, t.bots.assistants.mark), tag], detail }), action,
+    const tags = [onlyReads && h('span', { class: 'guest-tag' }, t.bots.assistants.mark), teamFileTag(declared), tag];
+    return h('li', null, row({ symbol: 'key', title: name, tags, detail }), action,
       button(texts.revoke, () => this.client.attempt(revoke()), 'danger quiet', { name: 'revoke', 'aria-label': texts.revokeNamed(isolate(name)) }));
   }
 }

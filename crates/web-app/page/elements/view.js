@@ -20,9 +20,12 @@ export class View extends HTMLElement {
     for (const end of this.#renewals.splice(0)) end();
   }
 
-  /** Fetches what the view shows now, and whenever it may have changed while the view is on the page. @param {() => unknown} fetch */
-  keepCurrent(fetch) {
-    this.#renewals.push(this.client.renewals.addShown(fetch));
+  /**
+   * Fetches what the view shows now, and whenever it may have changed while the view is on the page.
+   * @param {() => unknown} fetch @param {import('../logic/renewals.js').Topic[]} [on] what outdates it, besides the usual topics
+   */
+  keepCurrent(fetch, on) {
+    this.#renewals.push(this.client.renewals.addShown(fetch, on));
   }
 
   /** Creates the permanent child elements. */

@@ -1,7 +1,7 @@
 /**
  * An act, as the service `audit_trail` reports it.
  * @typedef {{index: number, timestamp: string, action: string, by?: string, source: string, user?: string, channels?: string[], days?: number,
- *   until?: string, id?: number, server?: string, version?: number, other?: string, email?: string,
+ *   until?: string, id?: number, server?: string, version?: number, other?: string, email?: string, group?: string,
  *   by_number?: number, user_number?: number, channel_number?: number, export?: ExportDetails}} AuditEvent
  */
 

@@ -55,10 +55,11 @@ export class ChannelDetails {
     const channel = event.channel && this.#client.store.find(`#${event.channel}`);
     if (!channel) return;
     const record = event.event === 'happened' && event.service;
-    const isRestricted = record === 'announcements';
+    // These records do not say who may post, or who has entered or left.
+    const isOutdated = record === 'announcements' || record === 'tie';
     const hasOtherMembers = ['member_joined', 'member_left'].includes(event.event) || record === 'invite';
-    if (isRestricted) this.#loadedAt.delete(channel);
-    if ((channel === this.#shown && (isRestricted || event.event === 'left')) || (channel.group && hasOtherMembers)) this.load(channel.id);
+    if (isOutdated) this.#loadedAt.delete(channel);
+    if ((channel === this.#shown && (isOutdated || event.event === 'left')) || (channel.group && hasOtherMembers)) this.load(channel.id);
   }
 
   /** Somebody has changed. They may also have inherited a channel, which no event announces. @param {ChatEvent} event */

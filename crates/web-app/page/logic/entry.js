@@ -55,6 +55,7 @@ import { carryControls } from './bots/controls.js';
  * @property {string} [user]
  * @property {string} [subject]
  * @property {string} [title]
+ * @property {string} [group]  The name of a user group.
  * @property {number | string} [days]
  * @property {boolean | string} [remove]
  * @property {import('./outbox.js').Write} [write]  The user's write that the entry shows in advance.
@@ -63,7 +64,7 @@ import { carryControls } from './bots/controls.js';
 /** What is shown beside a message. @typedef {Pick<Entry, 'repliers' | 'preview' | 'controls' | 'layout' | 'caption' | 'caption_tree'>} Details */
 
 /** The operations that a conversation shows as a sentence. */
-export const HAPPENINGS = ['subject', 'invite', 'remove', 'rename', 'archive', 'unarchive', 'transfer', 'retention', 'announcements', 'make_public'];
+export const HAPPENINGS = ['subject', 'invite', 'remove', 'rename', 'archive', 'unarchive', 'transfer', 'retention', 'announcements', 'make_public', 'tie'];
 
 /** The operations that are among a channel's events only because they made their `user` join it, or else their author. */
 const JOINS = ['sso_login', 'sso_claims', 'accept_invitation', 'connect_login', 'keep_account', 'reinstate'];
@@ -85,9 +86,9 @@ export const ofMessage = ({ user: from, message: text, ...rest }, { id, reader, 
   ({ ...rest, id, from, text: rest.text_lost ? '' : text, own: from === reader, deleted: text === null && !rest.text_lost, asOf });
 
 /** Converts an item of `events` in an answer, or its event. @param {any} happening @param {Origin} origin @returns {Entry} */
-export function ofHappening({ index, timestamp, service, by, from = by, user, subject, title, days, remove }, { id, reader, asOf }) {
+export function ofHappening({ index, timestamp, service, by, from = by, user, subject, title, group, days, remove }, { id, reader, asOf }) {
   if (JOINS.includes(service)) return ofHappening({ index, timestamp, service: 'join', from: user ?? from }, { id, reader, asOf });
-  return { index, id, timestamp, service, from, user, subject: subject ?? undefined, title, days, remove, own: from === reader, asOf };
+  return { index, id, timestamp, service, from, user, subject: subject ?? undefined, title, group, days, remove, own: from === reader, asOf };
 }
 
 /**

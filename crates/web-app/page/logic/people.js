@@ -247,7 +247,7 @@ export class People {
     // Fetches that are on their way also have an index of the lost history.
     if (event === 'restored') [this.#index, this.#adopted] = [undefined, this.#fetches + 1];
     if (event === 'restored') this.#forgetIndexes();
-    if (['member_joined', 'member_left'].includes(event) || ['invite', 'remove'].includes(service)) this.searches.outdate();
+    if (['member_joined', 'member_left'].includes(event) || ['invite', 'remove', 'tie'].includes(service)) this.searches.outdate();
     // In a large chat, the signal `person` reaches only those who share a channel with the person.
     if (event === 'restored' || reason === 'no_such_user') this.refresh();
     else if (event === 'member_joined') this.expect(user);

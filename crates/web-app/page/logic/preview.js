@@ -57,6 +57,7 @@ export class Preview {
       /** @type {string[]} */
       const services = messages.map((/** @type {{service?: string}} */ { service }) => service);
       if (services.includes('retention')) client.retention.refresh();
+      if (services.includes('tie')) client.loadAbout(channel.id);
       if (services.some((service) => HAPPENINGS.includes(service))) client.loadRights(channel.id);
     } catch (/** @type {any} */ failure) {
       // After any other failure, the next fetch brings the same records.

@@ -10,7 +10,7 @@ import { lifetimeOf, spreadFor, staggered } from './long-lists.js';
  * is whom a guest can see. At the `start`, the chat has listed its services, for which most first fetches wait. A `return` is a gap that
  * all pages of a gateway may have together, and their messages should not wait behind what is merely checked.
  * @typedef {'gap' | 'return' | 'start' | 'team' | 'people' | 'deletion' | 'account' | 'memberships' | 'reach' | 'emoji' | 'preferences'
- *   | 'scheduled'} Topic
+ *   | 'scheduled' | 'ties'} Topic
  */
 /**
  * @typedef {object} Copy
@@ -71,8 +71,8 @@ function topicsOf(event, { user, guest, people }) {
     return event.user === user ? ['account'] : [isHeld && 'people', isDeletion(event) && 'deletion'];
   }
   const isOfMembers = ['joined', 'left', 'member_joined', 'member_left'].includes(event.event)
-    || (event.event === 'happened' && ['invite', 'remove'].includes(event.service));
-  return [TOPICS[event.event], guest && isOfMembers && 'reach'];
+    || (event.event === 'happened' && ['invite', 'remove', 'tie'].includes(event.service));
+  return [TOPICS[event.event], event.event === 'happened' && event.service === 'tie' && 'ties', guest && isOfMembers && 'reach'];
 }
 
 export class Renewals {
@@ -103,10 +103,13 @@ export class Renewals {
     return () => void this.#copies.delete(added);
   }
 
-  /** Fetches an answer that a screen shows, and keeps it current. @param {() => unknown} renew @returns {() => void} ends that */
-  addShown(renew) {
+  /**
+   * Fetches an answer that a screen shows, and keeps it current.
+   * @param {() => unknown} renew @param {Topic[]} [on] what else outdates it @returns {() => void} ends that
+   */
+  addShown(renew, on = []) {
     renew();
-    return this.add({ renew, on: ['team', 'account'], spreadOn: ['deletion'], every: WHILE_SHOWN });
+    return this.add({ renew, on: ['team', 'account', ...on], spreadOn: ['deletion'], every: WHILE_SHOWN });
   }
 
   /** @param {ChatEvent} event any event of the connection */

@@ -6,8 +6,8 @@ export const READS = new Set([
   'departure', 'devices', 'directory', 'doubles', 'features', 'file', 'find_channels', 'find_people', 'full_preferences', 'handles', 'history', 'ids',
   'interaction_state', 'invitations', 'local_time', 'login_rules', 'lookup', 'mail_status', 'message_at', 'message_sources', 'messages',
   'named_invitations', 'notices', 'own_mail', 'people', 'people_updates', 'push', 'ranked_search', 'read_tokens', 'receipt', 'refused_logins',
-  'retention_policy', 'review', 'saved', 'scheduled', 'search', 'second_factor', 'sidebar', 'storage', 'suspensions', 'team', 'threads', 'tokens',
-  'users', 'views',
+  'retention_policy', 'review', 'saved', 'scheduled', 'search', 'second_factor', 'sidebar', 'storage', 'suspensions', 'team', 'threads', 'ties',
+  'tokens', 'user_groups', 'users', 'views',
   'deadline', 'link_preview', 'preview', 'slack_manifest',
 ]);
 

@@ -22,7 +22,8 @@ import { adopt, adoptMarker, counterOf, loadProgress, mergeProgress, newCounters
  * @property {boolean} isArchived
  * @property {import('./endings.js').Ending | null} ending
  * @property {(user: string) => string} nameOf  What to call a person.
- * @property {{subject: string | null, owner: string | null, users: string[], unlisted?: number, isDefault: boolean, posters?: string[]} | null} about
+ * @property {{subject: string | null, owner: string | null, users: string[], unlisted?: number, isDefault: boolean, posters?: string[],
+ *   declared?: string[]} | null} about
  *   Only a channel for announcements has `posters`. `unlisted` counts the members that `users` lacks.
  * @property {{own: string[], others: string[], departed: string[], here: string[], is_last_member?: boolean, index: number} | null} may
  *   What the user may do, as of `index`.
@@ -329,10 +330,11 @@ export class Store {
   /** Adopts the answer to `about`. @param {Conversation} conversation @param {ChatEvent} answer */
   adoptDetails(conversation, answer) {
     const { subject, owner, private: isPrivate, users, title = null, archived = false, group, default: isDefault = false, announcements, posters = [] } = answer;
+    const { declared } = answer;
     const unlisted = (answer.members ?? 0) - users.length;
     const others = group ? users.filter((/** @type {string} */ user) => user !== this.user).sort(byName.compare) : null;
     const members = others?.length === 0 ? [this.user] : others;
-    const about = { subject, owner, users, isDefault, ...(unlisted > 0 && { unlisted }), ...(announcements && { posters }) };
+    const about = { subject, owner, users, isDefault, ...(unlisted > 0 && { unlisted }), ...(announcements && { posters }), ...(declared && { declared }) };
     // A join has no record, so an unknown member means that its signal was lost.
     const known = conversation.about;
     conversation.feed.isStale ||= !!known && !known.unlisted && users.some((/** @type {string} */ user) => !known.users.includes(user));

@@ -10,6 +10,8 @@ export class Team {
   areCopiesOff = false;
   /** Whether the chat had an administrator at the last fetch. */
   hasAdmin = true;
+  /** The settings of the whole chat that the team file has. @type {string[]} */
+  declared = [];
   /** Whether the chat has answered. */
   hasAnswer = false;
 
@@ -42,11 +44,12 @@ export class Team {
 
   /** @returns {Promise<void>} */
   async #fetch() {
-    const { name, picture, device_copies_off, has_admin } = await this.client.connection.ask('team');
+    const { name, picture, device_copies_off, has_admin, declared = [] } = await this.client.connection.ask('team');
     this.name = name;
     this.picture = picture;
     this.areCopiesOff = !!device_copies_off;
     this.hasAdmin = !!has_admin;
+    this.declared = declared;
     this.hasAnswer = true;
   }
 }

@@ -4,7 +4,8 @@ import { shellWord } from './addresses.js';
 /** `expect_every` is in seconds. @typedef {{notify?: string[], expect_every?: number, language: string, silent?: boolean}} HookSettings */
 /**
  * A token or a hook, as the service `tokens` reports it.
- * @typedef {{id: number, name: string, user: string, created: string, bot?: boolean, channel?: string, settings?: HookSettings}} Token
+ * @typedef {{id: number, name: string, user: string, created: string, bot?: boolean, channel?: string, settings?: HookSettings,
+ *   declared?: boolean}} Token
  */
 
 /** The seconds of each unit for the pause between a hook's calls, the largest first. @type {Record<string, number>} */

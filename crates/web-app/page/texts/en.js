@@ -27,8 +27,10 @@ import scheduled from './scheduled/en.js';
 import search from './search/en.js';
 import sso from './sso/en.js';
 import team from './team/en.js';
+import teamFile from './team-file/en.js';
 import tokens from './tokens/en.js';
 import usage from './usage/en.js';
+import userGroups from './user-groups/en.js';
 import admin from './admin/en.js';
 import details from './details/en.js';
 import frame from './frame/en.js';
@@ -66,6 +68,7 @@ const errors = {
   ...setup.refusals,
   ...waiting.refusals,
   ...usage.refusals,
+  ...userGroups.refusals,
   wrong_password: 'Name and password do not match. Check both and try again.',
   user_exists: 'Somebody has that name. Choose another one, or log in if it is yours.',
   password_required: 'Choose a password.',
@@ -132,6 +135,8 @@ export default {
   blocks,
   bots,
   handles,
+  userGroups,
+  teamFile,
   names,
   mail,
   polls,
@@ -347,6 +352,7 @@ export default {
     renameText: 'Links and scripts with the old name keep working.',
     transfer: 'Hand over channel',
     transferText: 'That person replaces the present owner.',
+    firstOwnerText: 'This channel has no owner. That person becomes its owner.',
     removedOwner: (name) => `${name} is deactivated, and cannot own a channel.`,
     newOwner: 'New owner',
     archive: 'Archive channel',

@@ -27,8 +27,10 @@ import scheduled from './scheduled/pt-BR.js';
 import search from './search/pt-BR.js';
 import sso from './sso/pt-BR.js';
 import team from './team/pt-BR.js';
+import teamFile from './team-file/pt-BR.js';
 import tokens from './tokens/pt-BR.js';
 import usage from './usage/pt-BR.js';
+import userGroups from './user-groups/pt-BR.js';
 import admin from './admin/pt-BR.js';
 import details from './details/pt-BR.js';
 import frame from './frame/pt-BR.js';
@@ -66,6 +68,7 @@ const errors = {
   ...setup.refusals,
   ...waiting.refusals,
   ...usage.refusals,
+  ...userGroups.refusals,
   wrong_password: 'Nome ou senha não conferem. Confira os dois e tente de novo.',
   user_exists: 'Esse nome já é de alguém. Escolha outro, ou entre se ele for seu.',
   password_required: 'Escolha uma senha.',
@@ -130,6 +133,8 @@ export default {
   blocks,
   bots,
   handles,
+  userGroups,
+  teamFile,
   names,
   mail,
   polls,
@@ -368,6 +373,7 @@ export default {
     renameText: 'Links e scripts com o nome antigo continuam funcionando.',
     transfer: 'Transferir canal',
     transferText: 'Essa pessoa passa a cuidar do canal, no lugar de quem cuida hoje.',
+    firstOwnerText: 'Este canal não tem responsável. Essa pessoa passa a responder por ele.',
     /** @param {string} name */
     removedOwner: (name) => `A conta ${name} está desativada, e não pode cuidar de um canal.`,
     newOwner: 'Quem vai cuidar do canal',

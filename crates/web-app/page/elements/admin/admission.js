@@ -5,6 +5,7 @@ import { form } from '../../parts/forms.js';
 import { checkbox, ruleSwitch } from '../../parts/inputs.js';
 import { t } from '../../settings.js';
 import { commandHint } from '../entrance.js';
+import { chatNote } from '../team-file.js';
 import { answerOf } from './answer.js';
 
 /** @typedef {import('../../logic/client.js').Client} Client */
@@ -46,6 +47,7 @@ export const admissionRules = (client) => answerOf(client, 'admission_rules', (r
   const save = (keys) => client.connection.ask('admission', keys).then(renew);
   return [
     keep(`${registration} ${isFixed}`, isFixed ? fixedRegistration(registration) : registrationChoice(registration, save)),
+    !isFixed && chatNote(client, 'registration'),
     keylessSwitch(rules.keyless, rules.keyless_fixed, save),
   ];
 });

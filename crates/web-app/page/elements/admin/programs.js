@@ -12,6 +12,7 @@ import { hooksSection } from '../hooks.js';
 import { momentText } from '../page.js';
 import { pickChannel } from '../pickers.js';
 import { SecretsView } from '../secrets.js';
+import { teamFileTag } from '../team-file.js';
 
 /** @typedef {import('../../logic/client.js').Client} Client */
 /** @typedef {import('../secrets.js').Token} Token */
@@ -38,7 +39,7 @@ class Webhooks extends SecretsView {
   #drawRow(channel, hook) {
     const { name, created, by } = hook;
     const origin = t.tokens.created(momentText(created), by && this.client.people.inSentence(by));
-    const look = { title: name, tags: silentTag(hook), detail: `#${isolate(channel)} · ${origin}`, end: icon('forward') };
+    const look = { title: name, tags: [teamFileTag(hook.declared), silentTag(hook)], detail: `#${isolate(channel)} · ${origin}`, end: icon('forward') };
     return row({ ...look, symbol: 'link', press: () => this.#open(channel) }, { 'data-hook': name, 'aria-haspopup': 'dialog' });
   }
 

@@ -3,6 +3,7 @@ import { field, form, section } from '../../parts/forms.js';
 import { t } from '../../settings.js';
 import { PictureChooser } from '../picture-chooser.js';
 import { teamNameInput } from '../setup-steps.js';
+import { chatNote } from '../team-file.js';
 import { View } from '../view.js';
 
 /** @typedef {import('../../logic/client.js').Client} Client */
@@ -24,7 +25,7 @@ class TeamSettings extends View {
     const shown = this.querySelector('form');
     const identity = shown?.contains(document.activeElement) ? shown.dataset.identity : `name ${team.name}`;
     return [
-      h('section', { class: 'section' }, keep(identity ?? '', this.#nameForm())),
+      h('section', { class: 'section' }, keep(identity ?? '', this.#nameForm()), chatNote(client, 'name')),
       section({ title: texts.picture }, keep('picture', new PictureChooser(client, subject))),
     ];
   }

@@ -8,6 +8,7 @@ import { t } from '../../settings.js';
 import { deleteAccount } from '../account-deletion.js';
 import { complaint, explain } from '../complaint.js';
 import { drawSecretWarning, SecretsView } from '../secrets.js';
+import { teamFileNote } from '../team-file.js';
 import { BotChannels } from './channels.js';
 import { BotCommandList } from './commands.js';
 import { ManifestField } from './manifest.js';
@@ -48,8 +49,8 @@ export class BotScreen {
   #tokens;
   #sections = h('div', { class: 'sections bot-screen' });
 
-  /** Opens the screen. @param {Client} client @param {string} bot is empty for a new one */
-  constructor(client, bot) {
+  /** Opens the screen. @param {Client} client @param {string} bot is empty for a new one @param {boolean} isDeclared whether the team file names it */
+  constructor(client, bot, isDeclared) {
     const shared = { client, bot, className: 'section' };
     this.#client = client;
     this.#manifest = Object.assign(new ManifestField(), shared);
@@ -64,7 +65,8 @@ export class BotScreen {
       this.#manage(bot);
     }
     /** @type {HTMLDialogElement} */
-    this.dialog = openDialog({ title: bot ? client.people.label(bot) : t.bots.setUp, kind: 'large' }, this.#sections);
+    this.dialog = openDialog({ title: bot ? client.people.label(bot) : t.bots.setUp, kind: 'large' },
+      isDeclared && teamFileNote(t.teamFile.bot), this.#sections);
   }
 
   /** Adds what only a bot that exists has. @param {string} bot */

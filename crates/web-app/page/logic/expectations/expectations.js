@@ -7,7 +7,7 @@ import { expecting, PLACE_CHANGES } from './expectation.js';
 /** The writes that act on a channel or a person, and do not pass through the outbox. */
 const CHECKED = new Set([
   'announcements', 'archive', 'default_channel', 'delete_channel', 'handle', 'hook', 'invite', 'leave', 'remove', 'rename', 'retention', 'subject',
-  'transfer', 'unarchive', 'group', 'mention', 'run_command', 'schedule',
+  'tie', 'transfer', 'unarchive', 'group', 'mention', 'run_command', 'schedule',
   'connect_login', 'deactivate', 'delete_creations', 'delete_messages', 'disable_second_factor', 'display_name', 'email', 'end_sessions',
   'forget', 'guest', 'keep_account', 'mail_invitation', 'reactivate', 'reinstate', 'role', 'twin',
 ]);

@@ -1,6 +1,9 @@
 /** @param {number} [days] */
 const age = (days) => (days === 1 ? '1 day' : days ? `${days} days` : 'no limit');
 
+/** @param {string} [group] */
+const groupNamed = (group) => (group ? `the user group “${group}”` : 'a user group');
+
 /** @param {import('./pt-BR.js').Facts} facts */
 function exported({ export: limits, user, channel }) {
   if (!limits) return 'exported the chat';
@@ -67,6 +70,13 @@ export default {
     set_handle: ['Handle set', ({ channel, user }) => `set the handle ${user && `@${user} `}of ${channel || 'a private channel'}`],
     remove_handle: ['Handle removed', ({ channel }) => `removed the handle of ${channel || 'a private channel'}`],
     retention: ['Retention changed', ({ channel, days }) => `set the retention of ${channel || 'the chat'} to ${age(days)}`],
+    tie_group: ['User group tied', ({ group, channel }) => `tied ${groupNamed(group)} to ${channel || 'a private channel'}`],
+    untie_group: ['User group untied', ({ group, channel }) => `untied ${groupNamed(group)} from ${channel || 'a private channel'}`],
+    set_group: ['User group created or changed', ({ group }) => `created or changed ${groupNamed(group)}`],
+    delete_group: ['User group deleted', ({ group }) => `deleted ${groupNamed(group)}`],
+    add_to_group: ['Added to a user group', ({ user, group }) => `added ${user} to ${groupNamed(group)}`],
+    remove_from_group: ['Removed from a user group', ({ user, group }) => `removed ${user} from ${groupNamed(group)}`],
+    declare: ['Taken over by the team file', ({ user, channel }) => `let the team file manage ${user ? `the bot ${user}` : channel || 'a private channel'}`],
     create_bot: ['Bot created', ({ user }) => `created the bot ${user}`],
     create_token: ['Token created', ({ user }) => `created a token${user && ` for ${user}`}`],
     revoke_token: ['Token revoked', ({ user }) => `revoked a token${user && ` of ${user}`}`],

@@ -1,7 +1,7 @@
 /**
  * What an event names. A missing name or time is empty.
  * @typedef {{user: string, isSelf: boolean, channel: string, until: string, days?: number, server?: string, version?: number,
- *   other: string, place?: string, user_number?: number, channel_number?: number, export?: import('../../logic/audit.js').ExportDetails}} Facts
+ *   other: string, group?: string, place?: string, user_number?: number, channel_number?: number, export?: import('../../logic/audit.js').ExportDetails}} Facts
  */
 
 /** @param {number} [days] */
@@ -75,6 +75,13 @@ export default {
     set_handle: ['Nome para menções definido', ({ channel, user }) => `definiu o nome para menções ${user && `@${user} `}de ${channel || 'um canal privado'}`],
     remove_handle: ['Nome para menções removido', ({ channel }) => `removeu o nome para menções de ${channel || 'um canal privado'}`],
     retention: ['Retenção alterada', ({ channel, days }) => `mudou a retenção de ${channel || 'todo o chat'}: ${age(days)}`],
+    tie_group: ['Grupo de usuários vinculado', ({ group, channel }) => `vinculou ${group ? `o grupo “${group}”` : 'um grupo'} a ${channel || 'um canal privado'}`],
+    untie_group: ['Grupo de usuários desvinculado', ({ group, channel }) => `desvinculou ${group ? `o grupo “${group}”` : 'um grupo'} de ${channel || 'um canal privado'}`],
+    set_group: ['Grupo de usuários criado ou alterado', ({ group }) => `criou ou alterou ${group ? `o grupo “${group}”` : 'um grupo'}`],
+    delete_group: ['Grupo de usuários apagado', ({ group }) => `apagou ${group ? `o grupo “${group}”` : 'um grupo'}`],
+    add_to_group: ['Adição a um grupo de usuários', ({ user, group }) => `adicionou ${user} ${group ? `ao grupo “${group}”` : 'a um grupo'}`],
+    remove_from_group: ['Remoção de um grupo de usuários', ({ user, group }) => `tirou ${user} ${group ? `do grupo “${group}”` : 'de um grupo'}`],
+    declare: ['Assumido pelo arquivo da equipe', ({ user, channel }) => `deixou o arquivo da equipe gerenciar ${user ? `o bot ${user}` : channel || 'um canal privado'}`],
     create_bot: ['Bot criado', ({ user }) => `criou o bot ${user}`],
     create_token: ['Token criado', ({ user }) => `criou um token${user && ` para ${user}`}`],
     revoke_token: ['Token revogado', ({ user }) => `revogou um token${user && ` de ${user}`}`],

@@ -11,7 +11,7 @@ export default {
   byChat: 'That applies to the whole chat.',
   ofChat: (days) => (days ? `In the whole chat, messages and files are erased after ${age(days)}.`
     : 'Messages and files are kept forever, unless a channel sets a limit.'),
-  event: (from, days) => `${from || 'An operator'} ${days ? `set messages to be erased after ${age(days)}` : 'removed the channel’s retention limit'}`,
+  event: (from, days) => `${from} ${days ? `set messages to be erased after ${age(days)}` : 'removed the channel’s retention limit'}`,
 
   titleOf: (name) => `Retention in ${name}`,
   titleOfChat: 'Retention in the whole chat',

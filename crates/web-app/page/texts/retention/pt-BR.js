@@ -12,7 +12,7 @@ export default {
   ofChat: (/** @type {number} */ days) => (days ? `Em todo o chat, mensagens e arquivos são apagados após ${age(days)}.`
     : 'Mensagens e arquivos ficam guardados para sempre, a não ser que um canal defina um prazo.'),
   event: (/** @type {string} */ from, /** @type {number} */ days) =>
-    `${from || 'O operador'} ${days ? `definiu que as mensagens são apagadas após ${age(days)}` : 'tirou o prazo de retenção do canal'}`,
+    `${from} ${days ? `definiu que as mensagens são apagadas após ${age(days)}` : 'tirou o prazo de retenção do canal'}`,
 
   titleOf: (/** @type {string} */ name) => `Retenção em ${name}`,
   titleOfChat: 'Retenção no chat inteiro',
