@@ -106,7 +106,7 @@ test('an administrator appoints, dismisses, deactivates, reactivates and deletes
   await beto.click('[data-section=pessoas]');
   await beto.click('[data-user="Dona Alda"] [name=manage]');
   await beto.waitForSelector(`dialog :text("${t.team.manage.byOperator}")`);
-  assert.deepEqual(await beto.$$eval('dialog .menu button', (all) => all.map(({ name }) => name)), ['email', 'endSessions', 'review', 'remove']);
+  assert.deepEqual(await beto.$$eval('dialog .menu button', (all) => all.map(({ name }) => name)), ['editProfile', 'email', 'endSessions', 'review', 'remove']);
   await beto.keyboard.press('Escape');
   await inspect(admin, 'people');
   await manage('dismiss');

@@ -21,6 +21,7 @@ import { drawHandover } from './handover.js';
 import { whyNoInvitation } from './invitations-page.js';
 import { inviteAccount } from './mail/invitations.js';
 import { warning } from './page.js';
+import { editProfile } from './profile-fields.js';
 import { sharedLink } from './sharing.js';
 import { botTag, guestTag } from './symbol.js';
 
@@ -60,6 +61,7 @@ export function openManagement(client, user) {
     ['makeGuest', 'person', isMember && isActive && !guest, editGuest],
     ['guestUntil', 'clock', guest && isActive, editGuest],
     ['makeMember', 'people', guest && isActive, makeMember],
+    ['editProfile', 'pencil', !bot && client.features.offers('profile_field'), editProfile],
     ['email', 'mail', !bot, editEmail],
     ['reset', 'key', isMember && isActive && !isProtected && !unclaimed, showLink('reset')],
     ['claim', 'link', isMember && isActive && unclaimed, showLink('claim')],

@@ -3,6 +3,7 @@ import { button, h, reconcile, redraw } from '../dom.js';
 import { ALL_ACCOUNTS, peopleFinder } from '../logic/finder/people.js';
 import { memberCountOf } from '../logic/members.js';
 import { isolate, personIn } from '../logic/names.js';
+import { jobOf } from '../logic/profiles.js';
 import { ask } from '../parts/ask.js';
 import { row } from '../parts/row.js';
 import { t } from '../settings.js';
@@ -50,7 +51,7 @@ export class MemberList extends FoundList {
     const { client } = this;
     const channel = this.#channel;
     const isGone = !channel.about && !!channel.feed.failure;
-    this.#finder ??= peopleFinder(client, { channel, kinds: ALL_ACCOUNTS, similar: true });
+    this.#finder ??= peopleFinder(client, { channel, kinds: ALL_ACCOUNTS, similar: true, byProfile: true });
     const found = isGone ? undefined : this.#finder.find(personIn(this.typed), this.wanted);
     const add = client.may(channel, 'invite') && button(t.about.invite, () => openAddMember(client, channel), '', { name: 'add-member' });
     redraw(this.#summary, h('p', { class: 'hint', role: 'status' }, found ? this.#describe(found) : t.timeline.gone), add);
@@ -100,7 +101,7 @@ export function personRow(client, user, note) {
     symbol: drawSymbol(kind, title, people.pictureOf(user)),
     title,
     tags: [botTag(kind), guestTag(guest), deactivatedTag(removed)],
-    detail: status && isolate(status),
+    detail: [jobOf(people.get(user)), status && isolate(status)].filter(Boolean).join(' · '),
     end: note && h('span', { class: 'hint' }, note),
     press: ({ currentTarget }) => openPersonCard(client, user, /** @type {HTMLElement} */ (currentTarget)),
   }, { title: `@${user}`, 'data-user': user, 'aria-haspopup': 'dialog' });

@@ -3,12 +3,12 @@ import { channelFinder, nameOf } from '../logic/finder/channels.js';
 import { areSame, untilSettled } from '../logic/finder/finder.js';
 import { peopleFinder } from '../logic/finder/people.js';
 import { isolate, keyOf } from '../logic/names.js';
+import { jobOf } from '../logic/profiles.js';
 import { summarize } from '../logic/sections.js';
 import { isWithDeleted, titleOf } from '../logic/store.js';
-import { search } from '../logic/text.js';
 import { go } from '../navigation.js';
 import { t } from '../settings.js';
-import { namesOf, readSign } from './option-list.js';
+import { readSign, searchItems } from './option-list.js';
 import { unreadText } from './sidebar-row.js';
 import { isWithGuest, kindOf, pictureOf } from './symbol.js';
 
@@ -25,6 +25,9 @@ import { isWithGuest, kindOf, pictureOf } from './symbol.js';
  * @property {(item: Item) => Partial<Item>} [adapt]  What differs from an item that opens its conversation.
  */
 
+/** @param {string} account @param {import('../logic/people.js').Person} [person] @returns {string} */
+const hintOf = (account, person) => [account, jobOf(person)].filter(Boolean).join(' · ');
+
 /** @param {Client} client @param {import('../logic/store.js').Conversation} conversation @returns {Item} */
 export function conversationItem(client, conversation) {
   const { id, name, group, isChannel } = conversation;
@@ -32,18 +35,20 @@ export function conversationItem(client, conversation) {
   const summary = summarize(client, conversation);
   const [thread] = summary.marked;
   const account = !isChannel && title !== name && !isWithDeleted(conversation) ? isolate(`@${name}`) : '';
-  const hint = summary.marked.length ? unreadText(summary) : summary.isMuted ? t.team.muted : account;
+  const person = isChannel ? undefined : client.people.get(name);
+  const hint = summary.marked.length ? unreadText(summary) : summary.isMuted ? t.team.muted : hintOf(account, person);
   const [kind, picture, guest] = [kindOf(client, conversation), pictureOf(client, conversation), isWithGuest(client, conversation)];
-  const removed = !isChannel && client.people.get(name)?.removed;
+  const removed = !!person?.removed;
   const alias = group ? `${group.join(', ')},` : isWithDeleted(conversation) ? undefined : name;
-  return { key: id, kind, picture, guest, removed, name: title, alias, hint, choose: () => go(id, { thread }) };
+  return { key: id, kind, picture, guest, removed, name: title, alias, hint, person, choose: () => go(id, { thread }) };
 }
 
-/** @param {Client} client @param {import('../logic/finder/people.js').Account} account @returns {Item} */
-function personItem({ people }, { user, bot, guest, removed, hook, avatar: picture }) {
+/** @param {Client} client @param {import('../logic/finder/people.js').Account} person @returns {Item} */
+function personItem({ people }, person) {
+  const { user, bot, guest, removed, hook, avatar: picture } = person;
   const name = hook ? user : people.label(user);
-  const hint = name === user ? '' : isolate(`@${user}`);
-  return { key: `@${user}`, kind: bot ? 'bot' : 'person', picture, guest, removed, name, alias: user, hint, choose: () => go(`@${user}`) };
+  const hint = hintOf(name === user ? '' : isolate(`@${user}`), person);
+  return { key: `@${user}`, kind: bot ? 'bot' : 'person', picture, guest, removed, name, alias: user, hint, person, choose: () => go(`@${user}`) };
 }
 
 /** @param {Client} client @param {import('../logic/directory.js').Listing} listing @returns {Item} */
@@ -68,9 +73,9 @@ const isPerson = ({ key, alias, removed }) => !!alias && key === `@${alias}` && 
  */
 function countUnlisted({ items, total }, own, query) {
   // Results with typos are only a hint, of which a picker shows a few.
-  if (total === items.length || !search(items.slice(0, 1), query, namesOf).length) return 0;
+  if (total === items.length || !searchItems(items.slice(0, 1), query).length) return 0;
   const listed = new Set(items.map(({ key = '' }) => keyOf(key)));
-  return Math.max(0, total - items.length - search(own, query, namesOf).filter(({ key = '' }) => !listed.has(keyOf(key))).length);
+  return Math.max(0, total - items.length - searchItems(own, query).filter(({ key = '' }) => !listed.has(keyOf(key))).length);
 }
 
 export class Offers {
@@ -86,7 +91,7 @@ export class Offers {
     this.#client = client;
     this.#parts = parts;
     this.#channels = parts.channels && channelFinder(client, { similar: true, ...parts.channels });
-    this.#people = parts.people && peopleFinder(client, { similar: true, ...parts.people });
+    this.#people = parts.people && peopleFinder(client, { similar: true, byProfile: true, ...parts.people });
     // Somebody may have joined, or created a channel, without this page hearing of it.
     if (parts.channels) client.directory.refresh();
     if (parts.people) client.people.refresh();

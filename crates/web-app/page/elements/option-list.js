@@ -1,16 +1,18 @@
 import { button, h, icon, redraw } from '../dom.js';
 import { PAGE } from '../logic/finder/finder.js';
 import { channelIn, personIn } from '../logic/names.js';
+import { profileText, searchProfiles } from '../logic/profiles.js';
 import { fold, nearly, search } from '../logic/text.js';
 import { t } from '../settings.js';
 import { noteOn } from './found-list.js';
 import { botTag, deactivatedTag, drawSymbol, guestTag } from './symbol.js';
 
 /**
- * An item to choose. `kind` selects its icon. `alias` is another name that finds it. `key` identifies it while the list changes.
+ * An item to choose. `kind` selects its icon. `alias` is another name that finds it, and so does the profile of its `person`. `key`
+ * identifies it while the list changes.
  * @typedef {{kind?: import('./symbol.js').SymbolKind | 'plus' | 'search' | 'bolt', name: string, alias?: string, key?: string,
  *   hint?: string, keepsOpen?: boolean, picture?: string, guest?: boolean, removed?: boolean, detail?: string, group?: string,
- *   isChosen?: boolean, choose: () => void}} Item
+ *   isChosen?: boolean, person?: import('../logic/people.js').Person, choose: () => void}} Item
  */
 /**
  * The items that a text may mean, among which are the best ones up to a limit. `unlisted` counts the further ones that match it.
@@ -44,17 +46,21 @@ export function readSign(typed) {
 }
 
 /** @param {Item} item @returns {import('../logic/text.js').Names} */
-export const namesOf = ({ name, alias }) => [name, alias];
+const namesOf = ({ name, alias }) => [name, alias];
+
+/** Those that fit by name, and then those that fit by a profile. @param {Item[]} items @param {string} query @returns {Item[]} */
+export const searchItems = (items, query) => [...new Set([...search(items, query, namesOf), ...searchProfiles(items, query, ({ person }) => person)])];
 
 /** @param {Item[]} items @param {string} typed @returns {{matching: Item[], similar: Item[]}} the similar ones match but for a slip */
 function match(items, typed) {
   const { sign, query } = readSign(typed);
   const kinds = sign && { '#': ['hash', 'lock', 'archive'], '@': ['person', 'online', 'bot', 'people'] }[sign];
   const fitting = kinds ? items.filter(({ kind }) => !kind || kinds.includes(kind)) : items;
-  const found = new Set(search(fitting, query, namesOf));
+  const found = new Set(searchItems(fitting, query));
   // Enter takes the first one. Nobody's display name comes before the account that has exactly the typed name.
   const isExact = (/** @type {Item} */ { name, alias = name }) => +(!!query && fold(alias) === fold(query));
-  const similar = nearly(fitting.filter((item) => !found.has(item)), query, namesOf);
+  const rest = fitting.filter((item) => !found.has(item));
+  const similar = [...new Set([...nearly(rest, query, namesOf), ...nearly(found.size ? [] : rest, query, ({ person }) => profileText(person))])];
   return { matching: [...found].sort((a, b) => isExact(b) - isExact(a)), similar: similar.slice(0, SIMILAR) };
 }
 

@@ -3,6 +3,7 @@ import { areSame } from '../logic/finder/finder.js';
 import { peopleFinder } from '../logic/finder/people.js';
 import { isolate, personIn } from '../logic/names.js';
 import { MOST_WATCHED } from '../logic/presence.js';
+import { jobOf } from '../logic/profiles.js';
 import { goTo } from '../navigation.js';
 import { row } from '../parts/row.js';
 import { INVITATIONS } from '../route.js';
@@ -44,7 +45,7 @@ export class PeopleList extends FoundList {
 
   update() {
     const { client } = this;
-    this.finder ??= peopleFinder(client, { similar: true }, this.limit);
+    this.finder ??= peopleFinder(client, { similar: true, byProfile: true }, this.limit);
     const found = this.finder.find(personIn(this.typed), this.wanted);
     const items = found.items.map((person) =>
       ({ person, label: client.people.label(person.user), kind: kindOfPerson(client, person.user), status: this.statusOf(person.user) }));
@@ -63,7 +64,7 @@ export class PeopleList extends FoundList {
     const { user, guest, admin, owner, avatar } = person;
     const facts = [
       label !== user && isolate(`@${user}`), user === client.user && t.about.you, admin && t.team.people.admin,
-      owner && t.tokens.botOf(client.people.inSentence(owner)), status,
+      owner && t.tokens.botOf(client.people.inSentence(owner)), jobOf(person), status,
     ];
     // The card opens at the name, since the row's far end may be half a screen away.
     const press = (/** @type {MouseEvent} */ { currentTarget }) => {

@@ -1,6 +1,7 @@
 /** Says who somebody is, at their name or picture. */
 import { button, h, icon } from '../dom.js';
 import { isolate } from '../logic/names.js';
+import { addressOfPhone, PROFILE_FIELDS } from '../logic/profiles.js';
 import { go } from '../navigation.js';
 import { openPopover } from '../parts/popover.js';
 import { t } from '../settings.js';
@@ -37,6 +38,17 @@ function timeIn(timeZone) {
 
 /** @param {string} name @param {Element} symbol @param {string} text @returns {HTMLElement} */
 const fact = (name, symbol, text) => h('li', { 'data-fact': name }, symbol, h('span', null, text));
+
+const FIELD_ICONS = /** @type {const} */ ({ title: 'briefcase', department: 'team', phone: 'handset' });
+
+/** @param {Person} person @returns {HTMLElement[]} */
+const drawProfile = ({ profile }) => PROFILE_FIELDS.flatMap((name) => {
+  const value = profile?.[name];
+  if (!value) return [];
+  const [label, href] = [t.profiles.fields[name], name === 'phone' && addressOfPhone(value)];
+  return h('li', { 'data-fact': name, title: label }, icon(FIELD_ICONS[name]), h('span', { class: 'spoken' }, `${label}: `),
+    href ? h('a', { href, dir: 'ltr' }, value) : h('bdi', null, value));
+});
 
 class PersonCard extends View {
   #user;
@@ -78,7 +90,7 @@ class PersonCard extends View {
       h('h3', { dir: 'auto' }, name),
       name !== person.user && h('p', { class: 'hint' }, isolate(`@${person.user}`)),
       h('p', { class: 'roles' }, rolesOf(person)));
-    return [h('div', { class: 'identity' }, picture, names), h('ul', null, this.#drawFacts(person)), this.#drawButtons(person)];
+    return [h('div', { class: 'identity' }, picture, names), h('ul', null, drawProfile(person), this.#drawFacts(person)), this.#drawButtons(person)];
   }
 
   /** @param {Person} person @returns {import('../dom.js').Child[]} */

@@ -7,6 +7,7 @@ import { complaint } from './complaint.js';
 import { OwnEmail } from './email.js';
 import { endText } from './guests.js';
 import { PictureChooser } from './picture-chooser.js';
+import { OwnProfile } from './profile-fields.js';
 import { View } from './view.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
@@ -46,6 +47,7 @@ export function profileSettings(client) {
   const end = endText(client.people.get(client.user)?.guest_until);
   return h('div', { class: 'sections divided' },
     h('div', { class: 'sections' }, pictureChooser(client), displayNameForm(client, 'display-name')),
+    Object.assign(new OwnProfile(), { client }),
     Object.assign(new OwnEmail(), { client }),
     client.guest && h('p', { class: 'hint' }, t.accounts.guest.self(end)));
 }

@@ -10,7 +10,7 @@ import { throttle } from './throttle.js';
  * of that answer.
  * @typedef {{user: string, display_name?: string, admin?: boolean, by_operator?: boolean, removed?: boolean, sso?: boolean, sso_only?: boolean,
  *   bot?: boolean, owner?: string, avatar?: string, status?: Status, guest?: boolean, guest_until?: string, email?: string,
- *   second_factor?: boolean, unclaimed?: boolean, ambiguous?: boolean, asOf?: number}} Person
+ *   second_factor?: boolean, unclaimed?: boolean, ambiguous?: boolean, asOf?: number, profile?: import('./profiles.js').Profile}} Person
  */
 /** @typedef {{text?: string, until?: string}} Status */
 /** @typedef {{people: Person[], index: number}} Fetched */
@@ -31,10 +31,11 @@ const PAUSE = 1000;
 const RETRY = 10_000;
 
 /**
- * An address that its owner erases must not stay in an administrator's browser, and an index means nothing after a restore.
+ * An address that its owner erases must not stay in an administrator's browser, nor a profile on the device of somebody who has
+ * become a guest meanwhile. An index means nothing after a restore.
  * @param {Person} person @returns {Person}
  */
-const toSave = (person) => (person.email || person.asOf ? { ...person, email: undefined, asOf: undefined } : person);
+const toSave = (person) => (person.email || person.profile || person.asOf ? { ...person, email: undefined, profile: undefined, asOf: undefined } : person);
 
 /** @param {Person} one @param {Person} other @returns {boolean} */
 const isSame = (one, other) => one === other || JSON.stringify({ ...one, asOf: 0 }) === JSON.stringify({ ...other, asOf: 0 });

@@ -142,7 +142,7 @@ export function complete(items, typed, namesOf) {
  * Leaves out the items whose rank is Infinity. Equal ones keep their order.
  * @template T @param {T[]} items @param {(item: T) => number} rankOf
  */
-function ranked(items, rankOf) {
+export function ranked(items, rankOf) {
   const found = items.map((item) => ({ item, rank: rankOf(item) })).filter(({ rank }) => rank < Infinity);
   return found.sort((a, b) => a.rank - b.rank).map(({ item }) => item);
 }

@@ -19,6 +19,7 @@ import notifications from './notifications/en.js';
 import onCall from './on-call/en.js';
 import polls from './polls/en.js';
 import previews from './previews/en.js';
+import profiles from './profiles/en.js';
 import reading from './reading/en.js';
 import recovery from './recovery/en.js';
 import repeats from './repeats/en.js';
@@ -137,6 +138,7 @@ export default {
   handles,
   userGroups,
   teamFile,
+  profiles,
   names,
   mail,
   polls,

@@ -19,6 +19,7 @@ import notifications from './notifications/pt-BR.js';
 import onCall from './on-call/pt-BR.js';
 import polls from './polls/pt-BR.js';
 import previews from './previews/pt-BR.js';
+import profiles from './profiles/pt-BR.js';
 import reading from './reading/pt-BR.js';
 import recovery from './recovery/pt-BR.js';
 import repeats from './repeats/pt-BR.js';
@@ -135,6 +136,7 @@ export default {
   handles,
   userGroups,
   teamFile,
+  profiles,
   names,
   mail,
   polls,

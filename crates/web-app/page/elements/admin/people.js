@@ -3,6 +3,7 @@ import { h, icon, redraw } from '../../dom.js';
 import { ALL_ACCOUNTS, peopleFinder } from '../../logic/finder/people.js';
 import { fetchInvitations } from '../../logic/invitation.js';
 import { isolate } from '../../logic/names.js';
+import { jobOf } from '../../logic/profiles.js';
 import { fetchSuspensions } from '../../logic/suspensions.js';
 import { row } from '../../parts/row.js';
 import { t } from '../../settings.js';
@@ -26,7 +27,7 @@ const FILTERS = {
 };
 
 /** @param {import('../../logic/client.js').Client} client @param {string} filter @param {number} first */
-const finderOf = (client, filter, first) => peopleFinder(client, { ...FILTERS[filter], byAddress: true, similar: true }, first);
+const finderOf = (client, filter, first) => peopleFinder(client, { ...FILTERS[filter], byAddress: true, byProfile: true, similar: true }, first);
 
 /** A row opens what administrators do with the account. */
 class AccountList extends PeopleList {
@@ -50,7 +51,7 @@ class AccountList extends PeopleList {
   statusOf(user) {
     const mail = this.#mails.get(user);
     const facts = accountFacts(this.client, this.client.people.get(user) ?? { user }, this.#suspensions.get(user));
-    return [mail && t.mail.invite.delivery[mail], ...facts].filter(Boolean).join(' · ');
+    return [mail && t.mail.invite.delivery[mail], ...facts, jobOf(this.client.people.get(user))].filter(Boolean).join(' · ');
   }
 
   /** @param {import('../people-list.js').Item} item @returns {HTMLElement} */

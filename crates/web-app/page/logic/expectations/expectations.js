@@ -9,7 +9,7 @@ const CHECKED = new Set([
   'announcements', 'archive', 'default_channel', 'delete_channel', 'handle', 'hook', 'invite', 'leave', 'remove', 'rename', 'retention', 'subject',
   'tie', 'transfer', 'unarchive', 'group', 'mention', 'run_command', 'schedule',
   'connect_login', 'deactivate', 'delete_creations', 'delete_messages', 'disable_second_factor', 'display_name', 'email', 'end_sessions',
-  'forget', 'guest', 'keep_account', 'mail_invitation', 'reactivate', 'reinstate', 'role', 'twin',
+  'forget', 'guest', 'keep_account', 'mail_invitation', 'profile_field', 'reactivate', 'reinstate', 'role', 'twin',
 ]);
 
 /** Says which conversation and which people the user has in front of them. */

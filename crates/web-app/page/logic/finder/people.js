@@ -1,5 +1,6 @@
 import { keyOf } from '../names.js';
-import { search, searchLoosely } from '../text.js';
+import { profileText, searchProfiles } from '../profiles.js';
+import { nearly, search, searchLoosely } from '../text.js';
 import { Finder } from './finder.js';
 import { sortedByName } from './order.js';
 
@@ -18,6 +19,7 @@ import { sortedByName } from './order.js';
  * @property {boolean} [admins]  Only administrators.
  * @property {boolean} [unclaimed]  Only accounts that nobody has used yet.
  * @property {boolean} [byAddress]  Whether e-mail addresses are searched too, which only administrators see.
+ * @property {boolean} [byProfile]  Whether profiles are searched too. Those results follow the ones by name.
  * @property {boolean} [activeFirst]  Whether deactivated accounts come last, in a list that the tab holds whole.
  */
 
@@ -46,9 +48,9 @@ class PeopleSource {
     this.#people = people;
     this.#user = user;
     this.#scope = { kinds: ACTIVE, ...scope };
-    const { kinds, channel, outside, others, similar, admins, unclaimed, byAddress } = this.#scope;
+    const { kinds, channel, outside, others, similar, admins, unclaimed, byAddress, byProfile } = this.#scope;
     this.searches = people.searches;
-    this.keys = { kinds, channel: channel?.name, outside: outside?.name, others, similar, admins, unclaimed, by_address: byAddress };
+    this.keys = { kinds, channel: channel?.name, outside: outside?.name, others, similar, admins, unclaimed, by_address: byAddress, by_profile: byProfile };
   }
 
   /** @returns {'whole' | 'partial' | 'awaited'} */
@@ -105,7 +107,11 @@ class PeopleSource {
 
   /** @param {Account[]} accounts @param {string} query @returns {Account[]} */
   search(accounts, query) {
-    const { similar, byAddress } = this.#scope;
-    return (similar ? searchLoosely : search)(accounts, query, ({ user, display_name, email }) => [user, display_name, byAddress ? email : undefined]);
+    const { similar, byAddress, byProfile } = this.#scope;
+    const namesOf = (/** @type {Account} */ { user, display_name, email }) => [user, display_name, byAddress ? email : undefined];
+    const profiled = byProfile && query ? accounts.filter(({ profile }) => profile) : [];
+    if (!profiled.length) return (similar ? searchLoosely : search)(accounts, query, namesOf);
+    const found = new Set([...search(accounts, query, namesOf), ...searchProfiles(profiled, query, (account) => account)]);
+    return [...(found.size || !similar ? found : new Set([...nearly(accounts, query, namesOf), ...nearly(profiled, query, profileText)]))];
   }
 }

@@ -83,6 +83,7 @@ export default {
     dismissed: (name) => `${name} is no longer an administrator.`,
     byOperator: 'The operator of the servers appointed this administrator, whom you cannot dismiss.',
     dismissFirst: 'To delete an administrator’s account or set a new password, dismiss them first.',
+    editProfile: 'Edit profile',
     reset: 'Link to set a new password',
     review: 'Review recent access',
     endSessions: 'End all sessions',

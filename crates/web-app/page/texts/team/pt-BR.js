@@ -99,6 +99,7 @@ export default {
     dismissed: (name) => `${name} não administra mais o chat.`,
     byOperator: 'O operador nomeou essa pessoa. Você não pode tirá-la da administração.',
     dismissFirst: 'Para apagar a conta dessa pessoa ou redefinir a senha dela, tire-a antes da administração.',
+    editProfile: 'Editar perfil',
     reset: 'Link para uma senha nova',
     review: 'Revisar acessos recentes',
     endSessions: 'Encerrar todas as sessões',
