@@ -1,4 +1,5 @@
 # Publishes a release when a tag such as v0.2.0 is pushed: the files of `make dist`, and an image, for amd64 and arm64.
+# The chart goes into the registry too. The image and the chart are signed without a key, in the name of this workflow.
 name: Release
 
 on:
@@ -90,6 +91,7 @@ jobs:
     permissions:
       contents: write
       packages: write
+      id-token: write
     env:
       IMAGE: ${{ needs.names.outputs.image }}
     steps:
@@ -103,10 +105,33 @@ jobs:
           merge-multiple: true
       - name: Add the chart and the checksums
         run: make dist ARGS=chart
-      - name: Publish one image for both architectures, then the files
+      - uses: sigstore/cosign-installer@v4.1.4
+      - name: Publish and sign one image for both architectures, and the chart
+        shell: bash
         env:
           GH_TOKEN: ${{ github.token }}
         run: |
           docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<< "$GH_TOKEN"
+          helm registry login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<< "$GH_TOKEN"
+
           docker buildx imagetools create --tag "$IMAGE" "$IMAGE-amd64" "$IMAGE-arm64"
-          gh release create "$GITHUB_REF_NAME" dist/* --verify-tag --generate-notes --notes "The image is \`$IMAGE\`."
+          digest=$(docker buildx imagetools inspect "$IMAGE" --format '{{json .Manifest}}' | jq -r .digest)
+          cosign sign --yes --recursive "${IMAGE%:*}@$digest"
+
+          charts=ghcr.io/${GITHUB_REPOSITORY,,}/charts
+          helm push dist/papo-*.tgz "oci://$charts" 2>&1 | tee "$RUNNER_TEMP/pushed"
+          digest=$(sed -n 's/^Digest: //p' "$RUNNER_TEMP/pushed")
+          cosign sign --yes "$charts/papo@$digest"
+          echo "CHART=$charts/papo:${IMAGE##*:}" >> "$GITHUB_ENV"
+      - name: Verify both as users do
+        run: |
+          for artifact in "$IMAGE" "$CHART"; do
+            cosign verify "$artifact" --certificate-oidc-issuer https://token.actions.githubusercontent.com \
+              --certificate-identity "$GITHUB_SERVER_URL/$GITHUB_WORKFLOW_REF"
+          done
+      - name: Publish the files
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          gh release create "$GITHUB_REF_NAME" dist/* --verify-tag --generate-notes \
+            --notes "The image is \`$IMAGE\`, and the chart is \`oci://$CHART\`."
