@@ -29,6 +29,22 @@ commonLabels: {}
 # Extra annotations on every object
 commonAnnotations: {}
 
+# Further objects of the release, such as an ExternalSecret. They are passed on as written, and not as templates
+extraObjects: []
+
+# The team's file (docs/team-file.md), as a map, or as text with `--set-file team=team.yaml`. A Job applies it after each install and upgrade,
+# with the pod values of `members`. The Job mounts each Secret that a `token` names
+team: null
+teamApply:
+  # Take over channels and accounts that somebody else has made
+  adopt: false
+  # Open private channels that the file declares public
+  makePublic: false
+  # Shorten retentions, which erases messages for good
+  shortenRetention: false
+  # Seconds that the Job may take, including its wait for the servidores. Its pod gets a minute more to start
+  timeoutSeconds: 240
+
 serviceAccount:
   # Create a service account for the chat's pods. It has no rights, and its token is not mounted
   create: true
@@ -578,9 +594,8 @@ metrics:
 
 # A hook Job that updates the member list before the number of servidores changes.
 members:
-  # When the Job runs. `auto`: before a rollback, a change of `servidor.replicas`, and the upgrade after a failed one. `always`: before
-  # every upgrade too, for tools like Argo CD that only render the chart. `never`: run `papo members` yourself, as you must with
-  # `--no-hooks`
+  # When the Job runs. `auto`: before a rollback, a change of `servidor.replicas`, the upgrade after a failed one, and every sync of
+  # Argo CD. `always`: before every upgrade too. `never`: run `papo members` yourself, as you must with `--no-hooks`
   hook: auto
   # Seconds to wait until removed servidores stop voting. After that the Job restores the member list, and the upgrade fails without
   # changing a pod
@@ -827,7 +842,8 @@ s3:
 # Upgrades (docs/kubernetes.md#upgrade).
 upgrade:
   # Run `papo upgrade finish` in a Job, with the pod values of `members`. New features start to work, and rolling back to the old release is
-  # no longer possible. While it is true, a new image is refused. Argo CD skips that check, so set it back to false there
+  # no longer possible. A version such as "0.6.0" finishes only the chart of that version, so it can stay in your values. `true` finishes
+  # any, and a new image is refused while it is set
   finish: false
   # Seconds that this Job waits until every servidor runs the new release. They also limit the Job that runs `papo upgrade check` before a
   # new image reaches the servidores

@@ -202,3 +202,8 @@ restore:
   resources: {}
 volumePermissions:
   enabled: false
+teamApply:
+  adopt: false
+  makePublic: false
+  shortenRetention: false
+  timeoutSeconds: 240

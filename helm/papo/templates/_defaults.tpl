@@ -3,7 +3,7 @@
 what the user has set. This fills them in. Every template calls it first, because Helm promises no order.
 
 A component's block that came from values.yaml is left alone: what is missing there, the user has removed with `null`.
-It also converts numbers that stand for text (_text.tpl).
+It also converts numbers that stand for text (_text.tpl), except in `team`, which is passed on unchanged.
 */ -}}
 {{- define "papo.defaults" -}}
 {{- range $key, $defaults := .Files.Get "files/added-values.yaml" | fromYaml -}}
@@ -12,5 +12,5 @@ It also converts numbers that stand for text (_text.tpl).
 {{- $_ := set $.Values $key (mergeOverwrite $defaults $given) -}}
 {{- end -}}
 {{- end -}}
-{{- include "papo.numbersToText" .Values -}}
+{{- include "papo.numbersToText" (omit .Values "team") -}}
 {{- end -}}

@@ -64,6 +64,12 @@ kustomize.toolkit.fluxcd.io/prune: disabled
 {{- if .Capabilities.APIVersions.Has "apps/v1/StatefulSet" }}yes{{ end -}}
 {{- end -}}
 
+{{- /* Whether this may be a sync of a tool that only renders, so that `lookup` finds nothing. Argo CD renders every sync as an install, and
+       runs its pre-upgrade hooks. A real install by Helm or Flux runs none of those. */ -}}
+{{- define "papo.mayBeSync" -}}
+{{- if .Release.IsInstall }}yes{{ end -}}
+{{- end -}}
+
 {{- /* The ConfigMap with the names of all servidores. */ -}}
 {{- define "papo.genesisName" -}}
 {{- printf "%s-genesis" (include "papo.name" (dict "root" . "component" "servidor")) -}}

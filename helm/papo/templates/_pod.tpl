@@ -6,7 +6,7 @@ The pod of every component. Takes a dict of
   values     the component's block of values
   own        what no other component has:
                args              of the program, which is called `program`
-               env, ports, volumes, volumeMounts, lifecycle, tty, initContainers
+               labels, env, ports, volumes, volumeMounts, lifecycle, tty, initContainers
                claim             the name of its volume, if the chart creates the claim for it
                probes            path to seconds that may pass until it must say yes, where the program serves them
                stopSeconds       how long it may take to stop
@@ -30,7 +30,7 @@ The pod of every component. Takes a dict of
 metadata:
   labels:
     {{- $labels := include "papo.selectorLabels" . | fromYaml }}
-    {{- toYaml (merge (dict) $labels $values.podLabels $all.podLabels) | nindent 4 }}
+    {{- toYaml (merge (dict) $labels ($own.labels | default dict) $values.podLabels $all.podLabels) | nindent 4 }}
   {{- $annotations := merge (dict) $values.podAnnotations $all.podAnnotations }}
   {{- if $readsSettings }}
   {{- $_ := set $annotations "checksum/settings" (include "papo.settingsChecksum" .) }}

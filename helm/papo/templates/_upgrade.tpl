@@ -1,12 +1,13 @@
 {{- /*
 Refuses an upgrade that would stop a working chat. It is a template and not a hook: it needs no image, a refusal leaves no failed revision,
 and a rollback, which renders nothing, never meets it. Takes a dict of root, and the image and checksum of the servidores' new pod.
+Where the chart is only rendered, hooks/sync-check.sh takes its place.
 */ -}}
 {{- define "papo.checkUpgrade" -}}
 {{- $root := .root -}}
 {{- $live := lookup "apps/v1" "StatefulSet" $root.Release.Namespace (include "papo.name" (dict "root" $root "component" "servidor")) -}}
 {{- /* Helm remembers `finish` from the last release's upgrade, and it would take the rollback of this one away. */ -}}
-{{- if and $live $root.Values.upgrade.finish (ne .image (first $live.spec.template.spec.containers).image) -}}
+{{- if and $live (eq (toString $root.Values.upgrade.finish) "true") (ne .image (first $live.spec.template.spec.containers).image) -}}
 {{- fail "upgrade.finish is true, so the new image could not be rolled back. Add --set upgrade.finish=false, and finish once the chat works." -}}
 {{- end -}}
 {{- if include "papo.isGuarded" (dict "root" $root "live" $live) -}}
@@ -17,6 +18,11 @@ and a rollback, which renders nothing, never meets it. Takes a dict of root, and
 {{- include "papo.checkMajority" (dict "root" $root "live" $live) -}}
 {{- end -}}
 {{- end -}}
+{{- end -}}
+
+{{- /* Whether the upgrade is to be finished. Flux adds a digest to the chart's version, after a plus. */ -}}
+{{- define "papo.finishes" -}}
+{{- if has (toString .Values.upgrade.finish) (list "true" (splitList "+" .Chart.Version | first)) }}yes{{ end -}}
 {{- end -}}
 
 {{- /* Whether an upgrade rolls into a running chat, and is not forced. Takes a dict of root and the live StatefulSet. */ -}}
@@ -60,30 +66,38 @@ StatefulSet.
 {{- end -}}
 
 {{- /*
-Kubernetes replaces pods from the last to the first, even while an earlier one is down. That takes the majority away if none is to spare.
-It costs nothing if the majority is gone already, or if the last pod is down and so is replaced first. Takes a dict of root and the live
-StatefulSet. Returns nothing, or JSON: `risk`, a sentence, and `stuck`, whether a rollout has stopped halfway at a pod that it made.
+The rule of the majority, for this file and for hooks/sync-check.sh. Its patterns match a text with one letter for each servidor that stays:
+`n` is ready and has the newest template, `o` is ready and has an older one, and `-` is down. They apply only if one is down.
 */ -}}
+{{- define "papo.majorityRule" -}}
+# Kubernetes replaces pods from the last to the first, even while an earlier one is down. That takes the majority away if none is to spare.
+# It costs nothing if the majority is gone already, or if the last pod is down and so is replaced first.
+risk: "^([on]*-){MINORITY}[on]+$"
+# A rollout has stopped halfway, at a pod that it made.
+stuck: "o-+n+$"
+{{- end -}}
+
+{{- /* Takes a dict of root and the live StatefulSet. Returns nothing, or JSON: `risk`, a sentence, and whether a rollout is `stuck`. */ -}}
 {{- define "papo.majorityRisk" -}}
 {{- $count := min .live.spec.replicas .root.Values.servidor.replicas -}}
 {{- $names := include "papo.servidores" (dict "root" .root "count" $count) | splitList "," -}}
 {{- $newest := dig "status" "updateRevision" "" .live -}}
 {{- $down := list -}}
-{{- $hasOlder := false -}}
-{{- $stuck := false -}}
+{{- $states := "" -}}
 {{- range $name := $names -}}
 {{- $pod := lookup "v1" "Pod" $.root.Release.Namespace $name -}}
-{{- $revision := dig "metadata" "labels" "controller-revision-hash" "" $pod -}}
+{{- $state := eq (dig "metadata" "labels" "controller-revision-hash" "" $pod) $newest | ternary "n" "o" -}}
 {{- if not (include "papo.isReady" $pod) -}}
 {{- $down = append $down $name -}}
-{{- $stuck = or $stuck (and $hasOlder (eq $revision $newest)) -}}
+{{- $state = "-" -}}
 {{- end -}}
-{{- $hasOlder = or $hasOlder (not (has $revision (list "" $newest))) -}}
+{{- $states = print $states $state -}}
 {{- end -}}
-{{- $spare := sub (div (sub $count 1) 2) (len $down) -}}
-{{- if and $down (eq $spare 0) (not (has (last $names) $down)) -}}
+{{- $rule := include "papo.majorityRule" . | fromYaml -}}
+{{- if and $down (regexMatch (replace "MINORITY" (div (sub $count 1) 2 | toString) $rule.risk) $states) -}}
 {{- $who := printf "%s %s" (join " and " $down) (ternary "is" "are" (eq (len $down) 1)) -}}
-{{- dict "stuck" $stuck "risk" (printf "%s not ready, and a change of the servidores restarts %s first" $who (last $names)) | toJson -}}
+{{- $risk := printf "%s not ready, and a change of the servidores restarts %s first" $who (last $names) -}}
+{{- dict "stuck" (regexMatch $rule.stuck $states) "risk" $risk | toJson -}}
 {{- end -}}
 {{- end -}}
 

@@ -2,8 +2,8 @@
 {{- /*
 The voters are in the log of the chat itself, and pods must not go while they vote: a Job tells the servidores before anything is
 changed. Before an upgrade it is there only where it is needed: where the numbers differ, or where the last upgrade failed, which may
-have been after its Job had done its part. A rollback looks at no cluster when its manifests are made, so there it is always there,
-and does nothing where nothing is to be done.
+have been after its Job had done its part. A rollback and a sync of Argo CD look at no cluster when their manifests are made, so there it is
+always there, and does nothing where nothing is to be done.
 */ -}}
 {{- define "papo.members.own" -}}
 program: sh
@@ -57,7 +57,7 @@ spec:
     rules:
       # Its node was drained, or the like: that says nothing about the chat.
       - action: Ignore
-        onPodConditions: [{ type: DisruptionTarget }]
+        onPodConditions: [{ type: DisruptionTarget, status: "True" }]
   template:
     {{- include "papo.pod" (merge (dict "own" $own) $members) | nindent 4 }}
 {{- end -}}
@@ -88,7 +88,7 @@ told: {{ or $differ $written (eq (include "papo.members.failed" .) "yes") | tern
 {{- if and (ne .Values.members.hook "never") (include "papo.runsHooks" .) }}
 {{- $name := include "papo.name" (dict "root" . "component" "members") }}
 {{- $seen := include "papo.members.seen" . | fromYaml }}
-{{- if or $seen.told (eq .Values.members.hook "always") }}
+{{- if or $seen.told (eq .Values.members.hook "always") (include "papo.mayBeSync" .) }}
 {{ include "papo.members.job" (dict "root" . "name" (printf "%s-upgrade" $name) "events" "pre-upgrade" "running" $seen.running) }}
 ---
 {{- end }}

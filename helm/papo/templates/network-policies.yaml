@@ -11,7 +11,7 @@ out. Probes come from the node itself, which no policy keeps out.
   proxy       5556        clients
   referencia  5560        servidor
   servidor    5570, 5571  servidor
-  servidor    5570        drill, test: they read each one by itself; members: it says who is to count, and finishes upgrades
+  servidor    5570        drill, test: they read each one by itself; members: it says who is to count, checks and finishes upgrades, and applies `team`
   servidor    5570        archive
   calls       7880        gateway, servidor
   calls       calls.port  everybody, over UDP and TCP. LiveKit only answers, and may open no connection

@@ -133,8 +133,10 @@ spread:
         {{- $selector | nindent 8 }}
 {{- end -}}
 
+{{- /* The servidores' pod. Takes a dict of root and perhaps labels. */ -}}
+{{- define "papo.servidor.pod" -}}
 {{- /* Kubernetes refuses a request above the limit, and an install may have set a limit below today's default request. */ -}}
-{{- with .Values.servidor.resources -}}
+{{- with .root.Values.servidor.resources -}}
 {{- $request := dig "requests" "memory" "" . -}}
 {{- $limit := dig "limits" "memory" "" . -}}
 {{- if and (eq (toString $request) "128Mi") $limit -}}
@@ -142,9 +144,18 @@ spread:
 {{- if lt (float64 $bytes) (include "papo.bytes" $request | float64) }}{{ $_ := set .requests "memory" $limit }}{{ end -}}
 {{- end -}}
 {{- end -}}
+{{- $own := set (include "papo.servidor.own" .root | fromYaml) "labels" .labels -}}
+{{- include "papo.pod" (dict "root" .root "component" "servidor" "values" .root.Values.servidor "own" $own) -}}
+{{- end -}}
+
+{{- /* Changes whenever the servidores restart. As a label, it lets a Service select those that have done so (applied.yaml). */ -}}
+{{- define "papo.servidor.revision" -}}
+{{- include "papo.servidor.pod" (dict "root" .) | fromYaml | toJson | sha256sum | trunc 16 -}}
+{{- end -}}
 
 {{- $servidor := dict "root" . "component" "servidor" "values" .Values.servidor -}}
-{{- $pod := include "papo.pod" (set $servidor "own" (include "papo.servidor.own" . | fromYaml)) -}}
+{{- $labels := and (include "papo.runsHooks" .) (dict "papo/revision" (include "papo.servidor.revision" .)) -}}
+{{- $pod := include "papo.servidor.pod" (dict "root" . "labels" $labels) -}}
 {{- $checksum := fromYaml $pod | toJson | sha256sum -}}
 {{- include "papo.checkUpgrade" (dict "root" . "checksum" $checksum "image" (include "papo.image" $servidor)) -}}
 {{- $annotations := dict "papo/data" (include "papo.data" .) "papo/pod-checksum" $checksum -}}

@@ -26,7 +26,7 @@ EVERYTHING = [
     "drillHooks.enabled=true", "drill.enabled=true", "drill.nodes.enabled=true", "tests.stranger.enabled=true",
     "metrics.podMonitor.enabled=true", "metrics.prometheusRule.enabled=true", "metrics.dashboard.enabled=true",
     "clienteAutomatico.replicas=1", "backup.enabled=true", "upgrade.finish=true", ARCHIVE, "restore.enabled=true", CALLS,
-    "networkPolicy.metrics[0].namespaceSelector.matchLabels.name=monitoring",
+    "networkPolicy.metrics[0].namespaceSelector.matchLabels.name=monitoring", "team.bots.deploybot.token.secret=token",
 ]
 """Every switch that adds something."""
 
@@ -60,8 +60,11 @@ def render(*settings, **where):
     return Objects(parse(manifests(*settings, **where)))
 
 
-KNOWS_KINDS = ("--api-versions", "apps/v1/StatefulSet")
-"""As Helm itself and Argo CD render: they know what the cluster has, and run hooks."""
+SYNC = ("--api-versions", "apps/v1/StatefulSet")
+"""As Argo CD renders: it knows what the cluster has, and runs hooks, but takes every sync for an install."""
+
+KNOWS_KINDS = (*SYNC, "--is-upgrade")
+"""As Helm itself renders an upgrade."""
 
 
 def manifests(*settings, values=None, release="papo", namespace="papo", more=KNOWS_KINDS):
@@ -103,6 +106,10 @@ class Objects(list):
         found = [o for o in self if o["kind"] == kind and o["metadata"]["name"] == name]
         assert len(found) == 1, f"{len(found)} of {kind} {name}"
         return found[0]
+
+    def settings(self):
+        """The ConfigMaps with settings files."""
+        return [o for o in self.of("ConfigMap") if "settings.yaml" in o["data"]]
 
     def pods(self):
         """The pod template of every workload (a pod itself is its own), by kind and name."""

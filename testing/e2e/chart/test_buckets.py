@@ -35,7 +35,7 @@ class Files(unittest.TestCase):
             "PAPO_MAX_FILE_SIZE": "0", "PAPO_ACCOUNT_FILE_QUOTA": "0", "PAPO_CHAT_FILE_QUOTA": "5000000000",
             "PAPO_MESSAGE_RESERVE": "1Gi", "PAPO_UPLOAD_EXPIRY": "1h"})
         self.assertEqual(container(objects.pod("servidor"))["args"], container(rendered().pod("servidor"))["args"])
-        self.assertEqual(objects.of("ConfigMap"), rendered().of("ConfigMap"))
+        self.assertEqual(objects.settings(), rendered().settings())
 
     def test_links_lead_to_the_page_where_its_address_is_known(self):
         for settings, expected in (

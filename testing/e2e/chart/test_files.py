@@ -115,7 +115,7 @@ class Overlays(unittest.TestCase):
     def test_each_is_what_the_chart_does(self):
         for path, settings in ((".", []), ("overlays/one-node", []), ("overlays/three-nodes", ["servidor.antiAffinity=required"])):
             with self.subTest(path):
-                of_chart = render(*settings).one("StatefulSet", "papo-servidor")["spec"]
+                of_chart = render(*settings, more=()).one("StatefulSet", "papo-servidor")["spec"]
                 self.assertEqual(self.servidor(path)["spec"], of_chart)
 
     def test_deleting_them_keeps_what_was_said(self):

@@ -23,7 +23,7 @@ class Hooks(unittest.TestCase):
     def test_without_a_cluster_to_look_at_only_a_rollback_says_it(self):
         self.assertEqual(jobs(rendered()), {ROLLBACK: "pre-rollback"})
 
-    def test_tools_that_only_render_may_have_it_said_always(self):
+    def test_it_can_be_said_before_every_upgrade(self):
         self.assertEqual(jobs(render("members.hook=always")), {UPGRADE: "pre-upgrade", ROLLBACK: "pre-rollback"})
 
     def test_the_hook_can_be_disabled(self):
@@ -55,7 +55,7 @@ class Hooks(unittest.TestCase):
 
     def test_a_drained_node_does_not_make_it_fail(self):
         (rule,) = rendered().one("Job", ROLLBACK)["spec"]["podFailurePolicy"]["rules"]
-        self.assertEqual(rule, {"action": "Ignore", "onPodConditions": [{"type": "DisruptionTarget"}]})
+        self.assertEqual(rule, {"action": "Ignore", "onPodConditions": [{"type": "DisruptionTarget", "status": "True"}]})
 
 
 class Script(unittest.TestCase):

@@ -6,7 +6,7 @@ import unittest
 from collections.abc import Iterator
 from typing import Any
 
-from chart import BUCKET, CHART, EVERYTHING, OIDC, Objects, Refused, container, environment, render
+from chart import BUCKET, CHART, EVERYTHING, KNOWS_KINDS, OIDC, Objects, Refused, container, environment, render
 
 NUMBER = 20261225
 SCHEMA = json.loads((CHART / "values.schema.json").read_text())
@@ -47,7 +47,7 @@ class Numbers(unittest.TestCase):
             with self.subTest(source):
                 settings = ",".join(f"{path}={NUMBER}" for path in chosen)
                 numbers = render(*scene, settings)
-                self.assertEqual(numbers, render(*scene, more=["--api-versions=apps/v1/StatefulSet", f"--set-string={settings}"]))
+                self.assertEqual(numbers, render(*scene, more=[*KNOWS_KINDS, f"--set-string={settings}"]))
                 self.assertNotRegex(json.dumps(numbers), rf"(\": |\[|, ){NUMBER}")
 
     def test_a_values_file_gives_text_too(self) -> None:

@@ -109,7 +109,7 @@ class Push(unittest.TestCase):
         expected = {"PAPO_PUSH_CONTACT": "mailto:ana@example.org", "PAPO_PUSH_DELAY": "30s", "PAPO_PUSH_ALLOW": "a.example:80,b.example:81"}
         self.assertEqual((push_settings(objects), push_settings(rendered())), (expected, {}))
         self.assertEqual(container(objects.pod("servidor"))["args"], container(rendered().pod("servidor"))["args"])
-        self.assertEqual(objects.of("ConfigMap"), rendered().of("ConfigMap"))
+        self.assertEqual(objects.settings(), rendered().settings())
 
 
 if __name__ == "__main__":

@@ -50,7 +50,7 @@ class EveryPod(unittest.TestCase):
     def test_has_labels_that_no_upgrade_changes(self):
         for name, pod in self.each():
             if "Pod/" not in name:
-                self.assertEqual(set(labels(pod)), SELECTOR)
+                self.assertEqual(set(labels(pod)) - {"papo/revision"}, SELECTOR)
 
     def test_names_no_variable_twice(self):
         for _, pod in self.each():

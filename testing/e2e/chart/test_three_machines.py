@@ -26,7 +26,7 @@ class ThreeMachines(unittest.TestCase):
         self.assertEqual([one["name"] for one in servidor["initContainers"]], ["restore"])
 
     def test_the_archiver_uses_the_image_and_the_secrets_that_the_page_makes(self) -> None:
-        secrets = re.findall(r"secret generic (\S+)", documented(PAGE, "create secret"))
+        secrets = re.findall(r"secret generic (\S+)", documented(PAGE, "create secret generic papo-archive"))
         images = re.findall(r"docker save (\S+)", documented(PAGE, "docker save"))
         self.assertEqual(len(secrets + images), 3)
         for name in secrets + images:

@@ -22,7 +22,7 @@ referencia servidor cliente clienteAutomatico networkPolicy metrics members test
 
 class OldValues(unittest.TestCase):
     def test_every_block_since_the_first_release_has_its_defaults_in_the_file(self):
-        self.assertEqual(ADDED, {name: block for name, block in VALUES.items() if name not in FIRST_BLOCKS})
+        self.assertEqual(ADDED, {name: block for name, block in VALUES.items() if name not in FIRST_BLOCKS and block})
 
     def test_without_these_blocks_the_same_is_rendered(self):
         """As with --reuse-values, which puts the old chart's values in place of ours."""
@@ -30,7 +30,7 @@ class OldValues(unittest.TestCase):
             chart = shutil.copytree(CHART, pathlib.Path(directory, "papo"))
             (chart / "values.yaml").write_text(json.dumps({name: VALUES[name] for name in FIRST_BLOCKS}))
             backup = "backup.enabled=true,backup.persistence.size=1Gi,upgrade.finish=true,repair.enabled=false"
-            for setting in ("image.tag=new", backup, CALLS, f"{ARCHIVE},restore.enabled=true"):
+            for setting in ("image.tag=new", backup, CALLS, f"{ARCHIVE},restore.enabled=true", "team.name=Acme"):
                 ended = run("helm", "template", "papo", chart, "--namespace=papo", "--kube-version=1.34", *KNOWS_KINDS, "--set", setting)
                 self.assertEqual(ended.stdout, manifests(setting), ended.stderr)
 
@@ -144,6 +144,7 @@ class OldReleases(unittest.TestCase):
     def test_a_remembered_finish_takes_no_rollback_away(self):
         self.assertIn("--set upgrade.finish=false", self.refusal("", setting="image.tag=new,upgrade.finish=true"))
         self.assertEqual(self.refusal("", setting="upgrade.finish=true"), "")
+        self.assertEqual(self.refusal("", setting="image.tag=new,upgrade.finish=0.5.0"), "")
 
     def test_a_stopped_chat_and_a_forced_upgrade_pass(self):
         self.assertEqual(self.refusal("papo-0.4.0", replicas=0), "")
@@ -183,7 +184,7 @@ class Majority(unittest.TestCase):
 
     def refuses(self, *settings):
         try:
-            manifests(self.settings, *settings, namespace=self.namespace, more=["--dry-run=server"])
+            manifests(self.settings, *settings, namespace=self.namespace, more=[*KNOWS_KINDS, "--dry-run=server"])
         except Refused as refusal:
             self.assertIn("the chat would lose its majority", str(refusal))
             return True
