@@ -25,14 +25,16 @@ is_ready() {
 }
 
 [[ $INSTALLED ]] || pass "Nothing is installed yet."
-if [[ $OLD_DATA && $OLD_DATA != "$NEW_DATA" ]]; then
-  refuse "servidor.persistence says \"$NEW_DATA\", but this release was installed with \"$OLD_DATA\": it cannot be changed after install."
-fi
 if [[ $NEW_FINISH == true && $OLD_IMAGE != "$NEW_IMAGE" ]]; then
   refuse "upgrade.finish is true, so the new image could not be rolled back. Set it to false, and finish once the chat works."
 fi
-[[ $OLD_POD != "$NEW_POD" ]] || pass "No servidor restarts."
 [[ $NEW_FORCE != true || $OLD_FORCE == true ]] || pass "upgrade.force skips the checks."
+# After the force, because the record is wrong if Kubernetes has refused the StatefulSet of the last sync.
+if [[ $OLD_DATA && $OLD_DATA != "$NEW_DATA" ]]; then
+  refuse "servidor.persistence says \"$NEW_DATA\", but this release was installed with \"$OLD_DATA\": it cannot be changed after install. \
+If the claims are as the values say, set upgrade.force=true."
+fi
+[[ $OLD_POD != "$NEW_POD" ]] || pass "No servidor restarts."
 
 # Some network plugins admit a new pod only after a moment. Without DNS, all servidores would seem to be down.
 for _ in 1 2 3 4 5; do

@@ -165,6 +165,7 @@ class Check(unittest.TestCase):
 
     def test_the_volumes_stay_as_they_are(self):
         self.assertIn('was installed with "claims of 2Gi"', self.refusal("nnn", "servidor.persistence.size=5Gi"))
+        self.assertEqual(self.refusal("nnn", "upgrade.force=true", before=["servidor.persistence.size=5Gi"]), "")
 
 
 if __name__ == "__main__":
