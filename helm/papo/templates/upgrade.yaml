@@ -71,8 +71,11 @@ hook:
   # An install may find the disks of an older release.
   helm.sh/hook: post-install,post-upgrade
 own:
-  program: papo
-  args: [upgrade, finish, --timeout={{ .Values.upgrade.timeoutSeconds }}s]
+  program: sh
+  # Without --wait, Helm starts it before any servidor has an address, and papo gives up at once on an unknown name.
+  args:
+    - -c
+    - 'until getent hosts "${PAPO_FROM%:*}" >/dev/null; do sleep 1; done; exec papo upgrade finish --timeout={{ .Values.upgrade.timeoutSeconds }}s'
 {{- end -}}
 
 {{- if include "papo.runsHooks" . }}

@@ -124,7 +124,7 @@ class ClusterVersion(unittest.TestCase):
     def test_the_finish_follows_an_install_or_an_upgrade(self):
         job = render("upgrade.finish=true").one("Job", "papo-upgrade-finish")
         self.assertEqual(job["metadata"]["annotations"]["helm.sh/hook"], "post-install,post-upgrade")
-        self.assertEqual(container(job["spec"]["template"])["args"][:2], ["upgrade", "finish"])
+        self.assertIn("exec papo upgrade finish", container(job["spec"]["template"])["args"][1])
 
 
 class OldReleases(unittest.TestCase):
