@@ -9,6 +9,7 @@ import { t } from '../settings.js';
 import { complaint, explain } from './complaint.js';
 import { Offers } from './offers.js';
 import { pick } from './picker.js';
+import { teamFileNote } from './team-file.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 /** @typedef {import('../logic/tokens.js').Token} Token */
@@ -71,7 +72,7 @@ function pauseField(seconds) {
 }
 
 /** @param {Client} client @param {Token} hook @param {(keys: HookSettings & {id: number}) => Promise<unknown>} save */
-export function openHookSettings(client, { id, name, channel = '', settings }, save) {
+export function openHookSettings(client, { id, name, channel = '', settings, declared }, save) {
   const notified = new Set(settings?.notify);
   const chips = chipsField(notified, {
     title: texts.notify, add: texts.add, most: MOST_NOTIFIED, labelOf: (one) => labelOf(client, one), pick: (choose) => pickNotified(client, channel, choose),
@@ -80,7 +81,7 @@ export function openHookSettings(client, { id, name, channel = '', settings }, s
   const language = h('select', { name: 'hook-language' },
     Object.entries(LANGUAGES).map(([value, label]) => h('option', { value, lang: value, selected: value === settings?.language }, label)));
   const question = { title: texts.settingsOf(isolate(name)), text: texts.explain, action: t.save };
-  ask(question, [chips, ...pause.elements, field(texts.language, language)], async () => {
+  ask(question, [chips, ...pause.elements, field(texts.language, language), !!declared && teamFileNote(t.teamFile.hook)], async () => {
     await save({ id, notify: [...notified], expect_every: pause.read(), language: language.value }).catch(explain({ not_a_member: texts.outsider }));
   });
 }

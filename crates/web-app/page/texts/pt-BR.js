@@ -375,7 +375,7 @@ export default {
     renameText: 'Links e scripts com o nome antigo continuam funcionando.',
     transfer: 'Transferir canal',
     transferText: 'Essa pessoa passa a cuidar do canal, no lugar de quem cuida hoje.',
-    firstOwnerText: 'Este canal não tem responsável. Essa pessoa passa a responder por ele.',
+    firstOwnerText: 'Ninguém cuida deste canal hoje. Essa pessoa passa a cuidar dele.',
     /** @param {string} name */
     removedOwner: (name) => `A conta ${name} está desativada, e não pode cuidar de um canal.`,
     newOwner: 'Quem vai cuidar do canal',

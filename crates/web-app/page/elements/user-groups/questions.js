@@ -1,5 +1,6 @@
 /** Shows whom tying or untying a user group would move, before it is done. */
 import { h } from '../../dom.js';
+import { sortedByName } from '../../logic/finder/order.js';
 import { isolate } from '../../logic/names.js';
 import { labelOf } from '../../logic/store.js';
 import { ask } from '../../parts/ask.js';
@@ -16,7 +17,7 @@ const texts = t.userGroups;
 function drawPreview({ people }, { users, total }, caption) {
   // The keyboard must be able to scroll a long list.
   const names = h('ul', { tabIndex: 0, 'aria-label': caption },
-    users.map((user) => h('li', { 'data-user': user }, people.inFull(user))),
+    sortedByName(users, (user) => people.label(user)).map((user) => h('li', { 'data-user': user }, people.inFull(user))),
     total > users.length && h('li', { class: 'hint' }, t.about.more(total - users.length)));
   return h('div', { class: 'tie-preview' }, h('h3', null, caption), total > 0 && names);
 }
