@@ -66,6 +66,8 @@ import './stories/scheduling.mjs';
 import './stories/repeats.mjs';
 import './stories/on-call.mjs';
 import './stories/handles.mjs';
+import './stories/user-groups.mjs';
+import './stories/team-file.mjs';
 import './stories/keywords.mjs';
 import './stories/polls.mjs';
 import './stories/commands.mjs';
