@@ -68,6 +68,7 @@ import './stories/on-call.mjs';
 import './stories/handles.mjs';
 import './stories/user-groups.mjs';
 import './stories/team-file.mjs';
+import './stories/profiles.mjs';
 import './stories/keywords.mjs';
 import './stories/polls.mjs';
 import './stories/commands.mjs';
