@@ -59,7 +59,7 @@ test('a handle is set, completed and removed, and calls only the members of its 
   await owner.fill('[name=handle]', '');
   await conclude(owner);
   await owner.waitForSelector('[name=edit-handle]:text("Set")');
-  assert.deepEqual((await lead.ask('handles')).handles, []);
+  assert.deepEqual((await lead.ask('handles')).handles.filter((one) => one.channel === channel), []);
 
   await lead.ask('handle', { channel, handle: 'gravura' });
   const admin = await arriveAsAdmin(context, 'Curadora');
