@@ -1,6 +1,6 @@
 # Papo under Argo CD (docs/kubernetes.md#argo-cd-and-flux). Replace OWNER/REPOSITORY with the GitHub repository that has published Papo.
 # Create the webhook's token too, in any way that fills this Secret:
-#   openssl rand -hex 32 | tr -d '\n' | kubectl -n papo create secret generic papo-alertmanager --from-file=token=/dev/stdin
+#   echo hook_$(openssl rand -hex 20) | kubectl -n papo create secret generic papo-alertmanager --from-file=token=/dev/stdin
 #
 # It has no finalizer, so deleting the Application leaves the chat running.
 apiVersion: argoproj.io/v1alpha1

@@ -1,6 +1,6 @@
 # Papo under Flux 2.8 or newer (docs/kubernetes.md#argo-cd-and-flux). Replace OWNER/REPOSITORY with the GitHub repository that has
 # published Papo. Create the namespace, and the webhook's token in any way that fills this Secret:
-#   openssl rand -hex 32 | tr -d '\n' | kubectl -n papo create secret generic papo-alertmanager --from-file=token=/dev/stdin
+#   echo hook_$(openssl rand -hex 20) | kubectl -n papo create secret generic papo-alertmanager --from-file=token=/dev/stdin
 apiVersion: source.toolkit.fluxcd.io/v1
 kind: OCIRepository
 metadata:

@@ -318,6 +318,7 @@ def check_events(session, other, bot, first_id):
         call("edit", session, target=target, message="@all!", color=color)
     call("retention", session, channel="sigilo", days=30)
     call("announcements", session, channel="sigilo")
+    call("tie", session, channel="sigilo", source="sso", group="sre")
     for service in "archive", "unarchive":
         call(service, session, channel="sigilo")
     for service in "invite", "transfer":

@@ -27,7 +27,7 @@ sequels:
   bot: [token]
   token: [publish]
   listen: [bot_socket, publish]
-  sso_login: [drop_password]
+  sso_login: [drop_password, sso_groups]
   refused_logins: [connect_login, dismiss_login]
   hook: [publish, hook_settings, report]
   handle: [publish]
@@ -40,6 +40,8 @@ sequels:
   add_preview: [remove_preview]
   schedule: [repeat, unschedule]
   subscribe: [test_push]
+  user_group: [group_member, tie]
+  tie: [group_member, sso_groups, ties]
 
 # People, bots, hooks, handles and channels share these names. `%` stands for a small number.
 names: [ana, bia, caio, dora, suporte, geral, obra, zé]
@@ -112,6 +114,12 @@ rules:
   - {keys: [revoke_invitation.id, link_id], seen: [invitations.id, named_invitations.id]}
   - {keys: [end_device.id], values: [older], seen: [devices.id]}
   - {keys: [hook_settings.id], seen: [hook.id]}
+  - keys: [user_group.id, user_groups.id, group_member.group, group_members.group]
+    values: [scim-07070707070707070707070707070707, file-07070707070707070707070707070707]
+    chance: 50
+  - {keys: [user_group.name, group, groups], values: [sre, suporte], chance: 90}
+  - {keys: [value], values: [Engenheira, +55 11 5555-0100], chance: 80}
+  - {keys: [inspect_team.names], values: [$name]}
   - {keys: [id, ids], seen: [id]}
 
   - {keys: [hook_settings.notify], values: [$name], chance: 30}

@@ -36,7 +36,7 @@ def main() -> None:
     results = check_server(SyncSCIMClient(client("/scim/v2", administrator_token())))
     failures = [f"{it.status.name} {it.title}: {it.reason}" for it in results if it.status != Status.SUCCESS]
     assert not failures, "\n".join(failures)
-    assert any(it.resource_type == "User" for it in results), "users were not checked"
+    assert {"User", "Group"} <= {it.resource_type for it in results}, "users or groups were not checked"
     print(f"scim2-tester: {len(results)} checks pass")
 
 

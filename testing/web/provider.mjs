@@ -69,7 +69,7 @@ function configuration(redirect_uris, accounts) {
     jwks: { keys: [{ ...key, kid: randomUUID() }] },
     cookies: { keys: ['of the provider'] },
     pkce: { required: () => true },
-    claims: { profile: ['name', 'preferred_username'], email: ['email', 'email_verified', 'hd'], groups: ['groups'] },
+    claims: { profile: ['name', 'preferred_username', 'title', 'department'], email: ['email', 'email_verified', 'hd'], groups: ['groups'] },
     conformIdTokenClaims: false,
     // Its own pages load fonts from the internet.
     features: { devInteractions: { enabled: false } },

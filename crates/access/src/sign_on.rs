@@ -1,6 +1,6 @@
 //! What a gateway reports from a provider of single sign-on. Its key stands for a session.
 
-use papo_chat::{ChatState, credentials, logins, provider_dismissal};
+use papo_chat::{ChatState, account_with_other_groups, credentials, logins, provider_dismissal};
 use papo_protocol::wire::reply::Reason;
 use papo_protocol::wire::request::{Body, Registration};
 use papo_protocol::{Operation, Refusal};
@@ -15,6 +15,16 @@ impl Received {
             Body::Write(Operation::SsoDismiss(told)) => match provider_dismissal(told, chat) {
                 Some((user, write)) => PreliminaryWrite::step(chat, Some(user), write, None),
                 None => Step::Answer(self.done(chat, at)),
+            },
+            Body::Write(Operation::SsoGroups(_)) if !chat.cluster.rules().has_user_groups() => {
+                return Err(Reason::UpgradeUnfinished);
+            }
+            Body::Write(Operation::SsoGroups(told)) => match account_with_other_groups(told, chat) {
+                // Another login with other groups may have followed, and the two must not undo each other for ever.
+                Some(user) if !self.has_had_preliminary_write => {
+                    PreliminaryWrite::step(chat, Some(user), told.clone().into(), None)
+                }
+                _ => Step::Answer(self.done(chat, at)),
             },
             Body::Write(Operation::SsoEmail(told)) => match logins::account_to_tell(chat, told)? {
                 Some(user) => {

@@ -8,7 +8,7 @@ use papo_protocol::log::{NameKind, RequestId, Salt};
 use papo_protocol::operation::OperationReply;
 use papo_protocol::wire::reply::Reason;
 use papo_protocol::wire::request::{Body, Request};
-use papo_protocol::{HOOK_PREFIX, Operation, Refusal, TOKEN_PREFIX, TokenDigest};
+use papo_protocol::{HOOK_PREFIX, Operation, Refusal, TOKEN_PREFIX, TokenDigest, check_token};
 
 use crate::{Moment, Received, Step};
 
@@ -108,12 +108,16 @@ impl Received {
         let Some((prefix, digest)) = operation.handler_mut().token_mut() else { return };
         // An operator has no session, and sends a secret instead.
         let secret = session.as_deref().or_else(|| new.as_ref().map(|new| new.reveal()));
-        let drawn = programs::derive_token(
-            chat,
-            prefix,
-            secret.map_or(&random, str::as_bytes),
-            format!("{id:?}").as_bytes(),
-        );
+        // `papo apply` brings tokens that its operator has made.
+        let brought = secret.filter(|secret| session.is_none() && check_token(prefix, secret).is_ok());
+        let drawn = brought.map(str::to_owned).or_else(|| {
+            programs::derive_token(
+                chat,
+                prefix,
+                secret.map_or(&random, str::as_bytes),
+                format!("{id:?}").as_bytes(),
+            )
+        });
         *digest = TokenDigest::of(drawn.as_deref().unwrap_or_default());
         *token = drawn.map(Into::into);
     }

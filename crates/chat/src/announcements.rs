@@ -55,6 +55,14 @@ impl Live {
                         self.signal(chat, to, Signal::MemberLeft { channel, user, by });
                     }
                 }
+                Change::Dropped { user: id, channel } if chat.channels.channel_names().is_listed(channel) => {
+                    let (user, channel) = names(id, channel);
+                    self.signal(
+                        chat,
+                        ConversationId::User(id),
+                        Signal::MemberLeft { channel, user, by: None },
+                    );
+                }
                 Change::Person { user } => self.announce_person(chat, user),
                 Change::Forgotten { user } => {
                     let signal = Signal::Person { user: chat.accounts.user_names().display(user).to_owned() };

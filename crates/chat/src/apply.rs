@@ -13,7 +13,7 @@ use crate::views::Change;
 use crate::{
     ChatState, ContentHash, RecordedOutcome, Rules, ViewUpdate, accounts, administration, apps, calls,
     channels, credentials, files, invitations, logins, mail, messages, preferences, previews, records,
-    recovery, reports, retention, schedule, timekeeping, usage,
+    recovery, reports, retention, schedule, timekeeping, usage, user_groups,
 };
 
 /// The result of applying one entry.
@@ -105,6 +105,7 @@ impl ChatState {
         let before = apps::watch_in_apps(self, entry, context);
         let result = match self.carry_out(entry, context) {
             Ok(()) => {
+                user_groups::note_in_user_groups(self, operation, context.author);
                 administration::audit(self, entry, act);
                 if let Some(user) = newcomer {
                     self.accounts.add_to_directory(user, entry);
@@ -125,6 +126,7 @@ impl ChatState {
             Err(refusal) => {
                 self.changes.clear();
                 self.erasures.clear();
+                self.credentials.identities.take_disconnected();
                 ApplyResult { outcome: Outcome::Refused(refusal), is_discarded: has_texts(entry), ..result }
             }
         };
@@ -277,6 +279,11 @@ impl ChatState {
         match operation.facts().requester {
             _ if matches!(operation, Operation::Login(_)) => false,
             Requester::Gateway => false,
+            _ if operation.is_new_for_operators()
+                && !self.cluster.rules().lets_operators_manage_channels() =>
+            {
+                true
+            }
             Requester::Authenticated => true,
             Requester::AuthenticatedOrOperator | Requester::Operator => author != OPERATOR,
             Requester::Anybody | Requester::Servidor

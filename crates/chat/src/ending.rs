@@ -4,7 +4,7 @@ use papo_protocol::log::Index;
 
 use crate::{
     ChatState, accounts, apps, attention, calls, channels, files, handles, mail, previews, programs,
-    recovery, schedule,
+    recovery, schedule, user_groups,
 };
 
 /// Something that has ended. An id is that of the account, or of the channel.
@@ -62,6 +62,8 @@ impl ChatState {
             invitations: _,
             preferences: _,
             recovery: _,
+            user_groups: _,
+            declarations: _,
             // These keep nothing for a session, an account or a channel. A preview ends with the text of its message.
             previews: _,
             administration: _,
@@ -71,6 +73,8 @@ impl ChatState {
         let index = applied.index + 1;
         channels::end_in_channels(self, ending, index);
         programs::end_in_programs(self, ending);
+        self.declarations.end_in_declarations(ending);
+        user_groups::end_in_user_groups(self, ending);
         handles::end_in_handles(self, ending, index);
         files::end_in_files(self, ending);
         self.messages.end_in_messages(ending);

@@ -21,7 +21,9 @@
 //! | `accounts` | who exists: names, roles, profiles, the directory |
 //! | `channels` | channels and groups, members, guests, permissions, topics |
 //! | `programs` | bots, hooks and tokens |
+//! | `declarations` | what the file of `papo apply` manages |
 //! | `credentials` | passwords, identities, second factors, sessions and devices |
+//! | `user_groups` | groups from a provider, a directory or a file, and the channels that they fill |
 //! | `matching` | which account belongs to a person whom another system describes |
 //! | `outbox` | the mails that wait to be sent |
 //! | `invitations` | who may come in |
@@ -81,6 +83,7 @@ pub mod channels;
 pub mod cluster;
 pub mod consequences;
 pub mod credentials;
+pub mod declarations;
 pub mod descriptions;
 mod ending;
 mod erasable_text;
@@ -125,6 +128,7 @@ mod supplements;
 mod tests;
 pub mod timekeeping;
 pub mod usage;
+pub mod user_groups;
 pub mod views;
 
 pub use accounts::credentials::Password;
@@ -174,5 +178,6 @@ pub use state::ChatState;
 pub use supplements::{Supplements, export_page};
 pub use timekeeping::due_time::DueTime;
 pub(crate) use timekeeping::logged_clock::LoggedClock;
+pub use user_groups::operations::sso_groups::account_with_other_groups;
 pub use views::calls::HandleMention;
 pub use views::update::ViewUpdate;

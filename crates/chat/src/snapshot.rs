@@ -36,6 +36,7 @@ impl ChatState {
         self.schedule.repetitions.load(texts)?;
         self.apps.load(texts)?;
         self.credentials.load(texts)?;
+        self.user_groups.load(texts)?;
         self.invitations.load(texts)?;
         self.outbox.load(texts)?;
         self.administration.load(texts)

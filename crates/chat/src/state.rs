@@ -13,6 +13,7 @@ use crate::calls::Calls;
 use crate::channels::Channels;
 use crate::cluster::Cluster;
 use crate::credentials::Credentials;
+use crate::declarations::Declarations;
 use crate::files::Files;
 use crate::handles::Handles;
 use crate::invitations::Invitations;
@@ -27,6 +28,7 @@ use crate::retention::Retention;
 use crate::schedule::Schedule;
 use crate::timekeeping::Timekeeping;
 use crate::usage::Usage;
+use crate::user_groups::UserGroups;
 use crate::views::Change;
 
 /// The state of the chat after some number of entries.
@@ -78,6 +80,10 @@ pub struct ChatState {
     pub recovery: Recovery,
     /// See [`crate::administration`].
     pub administration: Administration,
+    /// See [`crate::user_groups`].
+    pub user_groups: UserGroups,
+    /// See [`crate::declarations`].
+    pub declarations: Declarations,
     /// What the entry that is being applied changes in the views. Empty between entries.
     #[serde(skip)]
     pub(super) changes: Vec<Change>,
@@ -146,6 +152,8 @@ impl ChatState {
             preferences: Preferences::default(),
             recovery: Recovery::default(),
             administration: Administration::default(),
+            user_groups: UserGroups::default(),
+            declarations: Declarations::default(),
             changes: Vec::new(),
             erasures: Vec::new(),
         }

@@ -294,6 +294,7 @@ mod tests {
                 "forgot_password",
                 "stop_mail",
                 "takeout",
+                "inspect_team",
             ];
             assert_eq!(asked, (!refused.contains(service)).then_some(*service));
         }

@@ -215,6 +215,7 @@ fn person(TakeoutPerson { id, person, duplicate, .. }: TakeoutPerson, picture: O
         name: Some(person.user).filter(|name| name != Name::DELETED_USER),
         display_name: person.display_name,
         email: person.email,
+        profile: person.profile,
         picture,
         is_admin: person.admin,
         is_guest: person.guest,

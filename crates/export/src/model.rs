@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 
-use papo_protocol::FileId;
 use papo_protocol::clock::WallTime;
 use papo_protocol::log::Index;
+use papo_protocol::{FileId, Profile};
 use serde::{Deserialize, Serialize};
 
 use crate::mentions::Mentions;
@@ -94,6 +94,7 @@ pub(crate) struct Person {
     pub(crate) name: Option<String>,
     pub(crate) display_name: Option<String>,
     pub(crate) email: Option<String>,
+    pub(crate) profile: Profile,
     /// The path of their picture in the output.
     pub(crate) picture: Option<String>,
     pub(crate) is_admin: bool,

@@ -69,6 +69,7 @@ impl<'a> Builder<'a> {
                 teams: Vec::new(),
                 emoji,
                 lists_emoji: format == Format::Mattermost,
+                user_groups: None,
                 messages: 0,
                 newest: None,
             },

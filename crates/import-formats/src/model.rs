@@ -5,6 +5,7 @@
 
 use std::fmt;
 
+use papo_protocol::Profile;
 use papo_protocol::clock::WallTime;
 
 /// A position in [`Contents::people`].
@@ -38,6 +39,8 @@ pub struct Contents {
     pub emoji: Vec<CustomEmoji>,
     /// Whether the export lists those. Slack's own does not.
     pub lists_emoji: bool,
+    /// Slack's user groups, if somebody has added their list. Its own export has none.
+    pub user_groups: Option<Vec<UserGroup>>,
     /// The number of messages, with replies.
     pub messages: u64,
     /// The time of the newest one.
@@ -59,6 +62,19 @@ pub struct Team {
     pub is_chosen: bool,
 }
 
+/// People who were mentioned by one handle.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct UserGroup {
+    /// Slack's id.
+    pub key: String,
+    /// The word after the `@`, which may be invalid or taken in Papo.
+    pub handle: String,
+    /// Its name and its description, as one line of plain text.
+    pub subject: Option<String>,
+    /// The keys of its people.
+    pub members: Vec<String>,
+}
+
 /// A person or a bot.
 #[derive(Clone, Debug, Default)]
 pub struct Person {
@@ -70,6 +86,10 @@ pub struct Person {
     pub display_name: Option<String>,
     /// The e-mail address.
     pub email: Option<String>,
+    /// The title, the department and the telephone number, in the form that Papo takes.
+    pub profile: Profile,
+    /// The name of their time zone, which Papo may not know.
+    pub time_zone: Option<String>,
     /// What they could do.
     pub role: Role,
     /// Whether the export has a record of them. Otherwise it only refers to them.

@@ -8,6 +8,7 @@ mod folders;
 mod messages;
 pub(crate) mod papo;
 mod people;
+mod user_groups;
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
@@ -114,6 +115,7 @@ pub(crate) fn read(to: &mut Builder<'_>, root: &str) -> Result<(), Error> {
             Ok(())
         }
         Some(papo::EMOJI_LIST) => reader.emoji(&entry),
+        Some(user_groups::LIST) => reader.user_groups(&entry),
         Some(path) if path.to_ascii_lowercase().ends_with(".json") => reader.records(path, &entry),
         below_root => {
             match below_root.map(|path| reader.folders.owner(split(path).0)) {

@@ -14,10 +14,10 @@ use papo_service::{Exit, Settings, service_command, tool_command};
 
 use self::groups::Group;
 use crate::{
-    archive, archives, audit, backup, call_config, clock, completions, deactivation, disk, doubles, export,
-    files, health, import, invitations, invite, keys, local, logins, logout, make_public, members, others,
-    passwords, people, promote, relay, restore, retention, review, second_factor, setup, status, tokens,
-    upgrade,
+    apply, archive, archives, audit, backup, call_config, clock, completions, deactivation, disk, doubles,
+    export, files, health, import, invitations, invite, keys, local, logins, logout, make_public, members,
+    others, passwords, people, promote, relay, restore, retention, review, second_factor, setup, status,
+    tokens, upgrade,
 };
 
 const AFTER_HELP: &str = "\
@@ -82,6 +82,8 @@ enum Papo {
     /// List duplicate accounts, and decide about them (also `papo duplicates`)
     #[command(alias = "duplicates")]
     Doubles,
+    /// Make channels, groups, bots and webhooks match a file
+    Apply,
     /// Make a private channel public, with its history
     MakePublic,
     /// Show or set the age at which messages and files are erased
@@ -180,6 +182,7 @@ impl Papo {
             | Self::Deactivate
             | Self::Reactivate
             | Self::Doubles
+            | Self::Apply
             | Self::MakePublic
             | Self::Retention
             | Self::Audit => Group::Team,
@@ -231,6 +234,7 @@ impl Papo {
             Self::Tokens => tool::<tokens::List>(tokens::list),
             Self::Revoke => tool::<tokens::Revoke>(tokens::revoke),
             Self::Relay => Program { flags: service_command::<relay::Relay>, main: relay::run },
+            Self::Apply => tool::<apply::Apply>(apply::run),
             Self::MakePublic => tool::<make_public::MakePublicSettings>(make_public::run),
             Self::Retention => tool::<retention::Retention>(retention::run),
             Self::Export => tool::<export::Export>(export::run),

@@ -2,6 +2,7 @@
 //!
 //! Each subcommand ([`commands`]) has its own settings and `--help`. Subcommands that talk to a running system share [`ask`].
 
+mod apply;
 mod archive;
 mod archives;
 mod ask;

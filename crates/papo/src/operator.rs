@@ -5,11 +5,11 @@ use std::time::{Duration, Instant};
 use papo_protocol::log::Index;
 use papo_protocol::operation::OperationReply;
 use papo_protocol::query::{Query, QueryReply};
-use papo_protocol::wire::Service;
 use papo_protocol::wire::check::{self, BadPart, Origin};
 use papo_protocol::wire::limits::NAME_LETTERS;
 use papo_protocol::wire::reply::{Answer, NameHolder, Reason};
 use papo_protocol::wire::request::{Body, Request};
+use papo_protocol::wire::{Secret, Service};
 use papo_protocol::{OLDEST_SERVED_VERSION, Operation, Refusal};
 use papo_service::{Failure, LocalChat};
 use papo_transport::{HostPort, ZmqContext};
@@ -55,14 +55,33 @@ impl Operator {
         Ok(Self { client: Client::new(context, addresses, PATIENCE)?, seen: 0 })
     }
 
+    /// The highest index in its replies.
+    pub(crate) const fn seen(&self) -> Index {
+        self.seen
+    }
+
+    /// Lets its next requests see the chat up to that index.
+    pub(crate) fn see(&mut self, index: Index) {
+        self.seen = self.seen.max(index);
+    }
+
     /// Returns the answer, or the chat's refusal. Other failures are errors.
     pub(crate) fn send(&mut self, body: Body) -> Result<Result<Answer, Refusal>, Failure> {
+        self.send_with_token(body, None)
+    }
+
+    /// The same, where an operation that creates a token takes this one.
+    pub(crate) fn send_with_token(
+        &mut self,
+        body: Body,
+        token: Option<Secret>,
+    ) -> Result<Result<Answer, Refusal>, Failure> {
         let random = || body.service().is_write().then(|| Uuid::new_v4().simple().to_string());
         // The token is derived from `new`, so that a retry gets the same one.
-        let (request_id, new) = (random(), random().map(Into::into));
+        let (request_id, new) = (random(), token.or_else(|| random().map(Into::into)));
         let request = Request { request_id, new, seen: self.seen, ..Request::new(body) };
         let reply = self.client.reply(&request)?;
-        self.seen = self.seen.max(reply.index);
+        self.see(reply.index);
         match reply.answer {
             Ok(answer) => Ok(Ok(answer)),
             Err(failure) => match (failure.reason, failure.taken_by) {
@@ -175,7 +194,7 @@ fn name_taken(body: &Body, holder: NameHolder) -> Failure {
     Failure::failed(format!("the name {name} is taken by {}{advice}", holder.english()))
 }
 
-fn unfinished() -> Failure {
+pub(crate) fn unfinished() -> Failure {
     Failure::failed("this works once the upgrade is finished: see `papo upgrade`")
 }
 

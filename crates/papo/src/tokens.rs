@@ -51,10 +51,9 @@ pub(crate) struct NewToken {
     servidores: Servidores,
 }
 
-/// Create a Slack-compatible webhook for a public channel, and print its token
+/// Create a Slack-compatible webhook for a channel, and print its token
 ///
-/// The token is shown only this once. Programs post to the web app's address, followed by /hooks/TOKEN. The owner of a private channel
-/// creates its webhooks, in the web app or with `/hook` in `cliente`.
+/// The token is shown only this once. Programs post to the web app's address, followed by /hooks/TOKEN.
 #[derive(clap::Parser)]
 #[command(name = "papo hook", version)]
 pub(crate) struct NewHook {
@@ -131,9 +130,7 @@ pub(crate) fn hook(arguments: Vec<OsString>) -> ExitCode {
         let answer = Operator::new(&boot.context, servidores)?
             .write_in(&channel, |channel| CreateHook::new(channel.into(), name.as_str().into()))?;
         print_secret(done(answer, |refusal| match refusal {
-            Refusal::NoSuchChannel | Refusal::Denied => Some(format!(
-                "there is no public channel {channel}. The owner of a private one creates its webhooks, in the web app or with /hook"
-            )),
+            Refusal::NoSuchChannel => Some(format!("there is no channel {channel}")),
             _ => None,
         })?)?;
         print_line(

@@ -449,6 +449,15 @@ refusals! {
     /// A scheduled message has files, or is a part of a long text.
     CannotRepeat = 204, "cannot_repeat", "Uma mensagem com arquivos, ou em várias partes, não pode se repetir.",
         "A message with files, or in several parts, cannot repeat.";
+    /// No user group has that id or that name.
+    NoSuchGroup = 220, "no_such_group", "Este grupo de usuários não existe.",
+        "This user group does not exist.";
+    /// Another user group of the same source has that name. Only a servidor says so, never the log.
+    GroupExists = 221, "group_exists", "Já existe um grupo de usuários com este nome.",
+        "A user group with this name exists already.";
+    /// The chat has as many user groups as it may have, or the channel as many ties.
+    TooManyGroups = 222, "too_many_groups", "Um canal pode estar ligado a 20 grupos de usuários, e o chat pode ter 10.000. Remova algum antes.",
+        "A channel can be tied to 20 user groups, and the chat can have 10,000. Remove one first.";
 }
 
 /// An outcome as a number. It is part of the state's digest.

@@ -34,9 +34,9 @@ class Scene(story.Scene):
 
     def __init__(self, values):
         super().__init__()
-        self.token = secrets.token_hex(32)
+        self.token = f"hook_{secrets.token_hex(20)}"
         name = values["team"]["webhooks"]["alertmanager"]["token"]["secret"]
-        # With the newline that `openssl rand` prints.
+        # With the newline that `echo` prints.
         secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name}, "stringData": {"token": f"{self.token}\n"}}
         self.values = {**values, "gateway": {}, "extraObjects": [secret], "team": values["team"] if HAS_TEAM else None}
 

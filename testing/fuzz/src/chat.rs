@@ -496,6 +496,9 @@ impl MemoryChat {
         if crate::incidents::SERVICES.contains(&service) {
             return crate::incidents::act(self, service, [author, user], &channel, random);
         }
+        if crate::user_groups::SERVICES.contains(&service) {
+            return crate::user_groups::act(self, service, [author, user], &channel, random);
+        }
         if service == "time_zone" {
             let zone = random.choice([Some("Asia/Tokyo"), Some("UTC"), None]);
             return self.attempt(author, service, json!({"time_zone": zone}), random);

@@ -26,6 +26,7 @@ mod orphans;
 pub mod samples;
 mod seeds;
 mod tables;
+pub mod user_groups;
 pub mod values;
 
 pub use allocation::{Counting, peak_of};

@@ -173,6 +173,9 @@ impl Marks {
         };
         let (place, also_to_channel) = ((Timeline::between(author, of), keys.reply_to), keys.also_to_channel);
         self.messages.insert(index, Message { author, place, also_to_channel, mentions: BTreeMap::new() });
+        if keys.quiet {
+            return;
+        }
         self.follows.insert((place.1.unwrap_or(index), author), true);
         self.mention(chat, index, &ids(&keys.mentions, keys.mentions_all), index);
         let is_reminder =

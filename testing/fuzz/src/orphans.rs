@@ -53,8 +53,8 @@ impl Orphans {
         for name in chat.channels.channels() {
             // The name is erased already if a later entry deletes the channel.
             let Some(channel) = channels::id_of(chat, NameKind::Channel, &spelled(name)) else { continue };
-            let members: Vec<Index> =
-                chat.channels.members(channel).filter(|user| actors.has(*user)).collect();
+            let takes_part = |user: &Index| actors.has(*user) && !channels::is_banned(chat, *user, channel);
+            let members: Vec<Index> = chat.channels.members(channel).filter(takes_part).collect();
             let is_public = chat.channels.may_read(None, channel);
             let manages = |user: &Index| {
                 let rights = || channels::rights(chat, *user, ConversationId::Channel(channel));

@@ -11,8 +11,9 @@ use papo_protocol::operation::{Extensions, Field, SendToChannel, StartUpload, Up
 use papo_protocol::query::{Query, QueryReply};
 use papo_protocol::voters::{DiskId, ServerId, Voter};
 use papo_protocol::{
-    CLUSTER_VERSION, ClockReading, Expiry, FileId, FileLimits, FileUpkeep, ForkStep, Media, Operation,
-    Refusal, Reported, Reservation, RestoreStep, Signal, SweptAccount, SweptBlock, Timeline, TokenDigest,
+    CLUSTER_VERSION, ClockReading, Expiry, FileId, FileLimits, FileUpkeep, ForkStep, GroupId, Media,
+    Operation, Refusal, Reported, Reservation, RestoreStep, Signal, SweptAccount, SweptBlock, Timeline,
+    TokenDigest,
 };
 use serde_json::{Value, json};
 
@@ -23,6 +24,9 @@ pub const TIME: WallTime = WallTime::from_nanos(1_762_204_447_123_456_789);
 const FILE: FileId = FileId(0xf11e);
 /// The one file that is no picture.
 const TEXT_FILE: FileId = FileId(0x7e87);
+
+/// The user group of all samples.
+const GROUP: GroupId = GroupId::of_directory([7; 16]);
 
 /// The lasting id of all samples.
 const ID: &str = "7A1B2C3D4E5";
@@ -100,6 +104,12 @@ fn own_keys(service: &str, bot: &str, text: &str) -> Value {
         "allow_notify_anyway" => json!({"allowed": true}),
         "repeat" => json!({"rule": {"weekdays": [1, 5], "time": "09:00", "time_zone": "America/Sao_Paulo"}}),
         "next_time" => json!({"at": TIME}),
+        "profile_field" => json!({"field": "title", "value": "Engenheira"}),
+        "user_group" => json!({"id": GROUP, "name": "SRE"}),
+        "group_member" => json!({"group": GROUP, "channel": null}),
+        "sso_groups" => json!({"groups": ["sre"], "ids": [GroupId::of_provider("sre")]}),
+        "tie" => json!({"source": "scim", "group": "SRE", "id": GROUP}),
+        "declare" => json!({"keys": ["subject", "members"]}),
         "listen" => json!({"keep_position": true}),
         "handle" | "free_handle" => json!({"handle": "equipe"}),
         "schedule" => json!({"dst": null, "at": "2025-11-10T12:00:00.000000Z", "files": [FILE]}),
@@ -192,7 +202,8 @@ pub fn operation_at(version: u32, service: &str, channel: &str, user: &str, text
 /// # Panics
 /// If there is no such query, or one of its keys is missing in this file. Add it then.
 pub fn query(service: &str, channel: Option<&str>, user: &str, index: Index) -> Query {
-    let channel = channel.or_else(|| ["about", "short_about"].contains(&service).then_some(user));
+    let channel = channel
+        .or_else(|| ["about", "short_about", "ties", "group_members"].contains(&service).then_some(user));
     let keys = json!({
         "channel": channel, "with": (channel.is_none() || service == "show_prompts").then_some(user), "users": [user], "person": user,
         "since": match service {
@@ -399,6 +410,18 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
         "find_people" => {
             json!({"people": [{"user": user}], "ambiguous": [user], "missing": [text], "total": 2, "accounts": index})
         }
+        "user_groups" => {
+            json!({"total": 2, "groups": [{"id": GROUP, "source": "scim", "name": text, "external_id": "00g1", "members": 3}]})
+        }
+        "group_members" => json!({"members": [{"user": user, "id": "29-1-0", "left": true}], "next": index}),
+        "ties" => json!({
+            "ties": [{"source": "file", "group": text, "members": 3, "declared": true}], "preview": {"users": [user], "total": 2},
+        }),
+        "inspect_team" => json!({
+            "chat": {"name": text, "retention_days": 30, "has_messages": true, "declared": ["name"], "channels": [channel], "bots": [user]},
+            "channel": {"name": channel, "private": true, "handle": "equipe", "owner": user, "is_adopted": true, "declared": ["members"]},
+            "names": [{"holder": "person", "name": user, "member": true}], "revoked": [7],
+        }),
         "suspensions" => {
             json!({"suspensions": [{"user": user, "address": true, "login": false}], "next": index})
         }
@@ -818,6 +841,23 @@ fn with_incident(first: Index) -> Vec<(Option<Name>, RequestId, Payload)> {
         .collect()
 }
 
+/// Returns the writes that fill a channel from a directory and a provider.
+fn with_user_groups() -> Vec<(Option<Name>, RequestId, Payload)> {
+    let writes = [
+        (Some("bia"), "profile_field"),
+        (None, "user_group"),
+        (None, "group_member"),
+        (None, "tie"),
+        (None, "declare"),
+        (Some("bia"), "sso_groups"),
+    ];
+    let write = |(author, service): (Option<&str>, _)| {
+        let id = RequestId::Client(format!("grupos-{service}"));
+        (author.map(name), id, operation(service, "Plantão", "bia", "").into())
+    };
+    writes.map(write).into()
+}
+
 /// Returns the writes by which the bot streams, and continues a text with a layout.
 fn with_long_answer() -> [(Option<Name>, RequestId, Payload); 2] {
     ["join_stream", "controls"].map(|service| {
@@ -1027,6 +1067,7 @@ pub fn write_requests(version: u32) -> Vec<WriteRequest> {
         let clearing = operation("delete_creations", "Geral", "nina", "segredo");
         all.push((Some(name("bia")), RequestId::Client("delete_creations-6".to_owned()), clearing.into()));
         all.extend(with_incident((system(version).len() + all.len() + 1) as Index));
+        all.extend(with_user_groups());
     }
     last.reverse();
     let write_request = |((author, request_id, payload), number): ((Option<Name>, _, _), u8)| WriteRequest {

@@ -9,6 +9,7 @@ import { after, before, describe, test } from 'node:test';
 import { setTimeout as pause } from 'node:timers/promises';
 import * as chat from '../chat.mjs';
 import { inspect } from '../inspect.mjs';
+import { Account } from '../live/account.mjs';
 import { enter, join, LANGUAGES, logIn, open, PHONE, request, settled } from '../people.mjs';
 import { CLIENT, startProvider } from '../provider.mjs';
 import { browser, informed, LONG, openSettings } from '../stage.mjs';
@@ -386,6 +387,25 @@ describe('single sign-on', () => {
     context.after(() => (provider.hasNoKeys = false));
     await fetch(`${address}/oidc/login`, { redirect: 'manual' });
     await until('the cause is logged', () => logOf('begin').includes('no signing key'));
+  });
+
+  test('the groups of each login fill a channel and its claims a profile, and a missing or cut claim changes nothing', async (context) => {
+    const owner = await Account.register('Plantonista');
+    await owner.ask('channel', { channel: 'sobreaviso', private: true });
+    await owner.ask('tie', { channel: 'sobreaviso', source: 'sso', group: 'sre' });
+    await returnAt(context, 'filling', { GROUP: '*' });
+    const isMemberWith = async ({ token }) => {
+      accounts.rota = { token: { ...token, preferred_username: 'rota.sso' }, userinfo: { title: 'Engineer', department: 'Platform' } };
+      assert.equal((await tryLogin('rota')).user, 'rota.sso');
+      // A write lets the owner's next read see the login.
+      await owner.ask('publish', { channel: 'sobreaviso', message: 'Quem está aqui?' });
+      return (await owner.ask('about', { channel: 'sobreaviso' })).users.includes('rota.sso');
+    };
+    assert.equal(await isMemberWith({ token: { groups: ['chat'] } }), false);
+    for (const claims of [{ token: { groups: ['chat', 'sre'] } }, { token: {} }, OVERAGE]) assert.equal(await isMemberWith(claims), true);
+    assert.equal(await isMemberWith({ token: { groups: [] } }), false);
+    const { people } = await owner.ask('find_people', { query: 'platform engineer', by_profile: true });
+    assert.deepEqual(people.map(({ user, profile }) => [user, profile]), [['rota.sso', { title: 'Engineer', department: 'Platform' }]]);
   });
 
   test('a session ends at its age, however much it is used', async (context) => {

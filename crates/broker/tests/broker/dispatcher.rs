@@ -96,6 +96,9 @@ fn queries_about_markers_presence_and_files_go_to_the_coordinator() {
             "file",
             "storage",
             "cluster",
+            "user_groups",
+            "group_members",
+            "inspect_team",
         ]
         .contains(service);
         assert_eq!(servidores(&harness.sent()) == ["dois"; 3], is_live, "{service}");

@@ -303,6 +303,7 @@ fn erase_directory_texts(chat: &mut ChatState, user: Index) {
     suspended.remove(&user);
     let texts = entries.remove(&user).map(|[first, ..]| first).into_iter().chain(emails.remove(&user));
     chat.erasures.extend(texts.map(|text| ErasableData::Text(text.set)));
+    super::erase_profile_fields(chat, user);
 }
 
 pub(super) fn remove_from_directory(chat: &mut ChatState, user: Index) {

@@ -87,7 +87,7 @@ impl Accounts {
         }
     }
 
-    /// Call it after changing a display name.
+    /// Call it after changing a display name or a profile.
     pub(super) fn reindex_spelling(&mut self, user: Index) {
         if !self.names.is_listed(user) {
             return self.indexes.spellings.remove(user);
@@ -101,8 +101,15 @@ impl Accounts {
         } else {
             AccountKind::Person
         };
-        let (account, address) = (self.names.display(user), self.directory.email(user));
-        self.indexes.spellings.set(user, kind, account, self.profiles.name(user), address);
+        let values = self.profile_fields.values(user).map(|(_, value)| value);
+        let description = self.directory.email(user).into_iter().chain(values).collect::<Vec<_>>().join(" ");
+        self.indexes.spellings.set(
+            user,
+            kind,
+            self.names.display(user),
+            self.profiles.name(user),
+            &description,
+        );
     }
 
     fn reindex_texts(&mut self, user: Index) {

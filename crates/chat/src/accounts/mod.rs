@@ -1,6 +1,6 @@
 //! Who exists: people and bots.
 //!
-//! **Keeps** their names, passwords, roles, display names and entries in a company's directory, the key that signs sessions, and
+//! **Keeps** their names, passwords, roles, profiles and entries in a company's directory, the key that signs sessions, and
 //! who is admitted without an invitation.
 
 pub(super) mod admission;
@@ -13,6 +13,7 @@ mod indexes;
 pub(super) mod listings;
 pub(super) mod notices;
 pub(super) mod operations;
+mod profile_fields;
 mod profiles;
 pub(super) mod reads;
 mod recent_people;
@@ -36,6 +37,7 @@ use self::directory::Directory;
 use self::indexes::Indexes;
 use self::listings::Listings;
 use self::notices::StoredNotices;
+use self::profile_fields::{ProfileFields, erase_profile_fields};
 use self::profiles::Profiles;
 use self::recent_people::RecentPeople;
 use self::sessions::SessionKey;
@@ -80,6 +82,7 @@ pub struct Accounts {
     /// The people who have registered the name of former hooks.
     named_by_hooks: BTreeSet<Index>,
     pub(crate) profiles: Profiles,
+    pub(crate) profile_fields: ProfileFields,
     admission: Admission,
     recent_people: RecentPeople,
     /// How often somebody has become an administrator.
@@ -94,6 +97,7 @@ impl Accounts {
         self.names.load(NameKind::User, texts)?;
         self.load_passwords(texts)?;
         self.profiles.load(texts)?;
+        self.profile_fields.load(texts)?;
         self.traces.load(texts)?;
         self.directory.load(texts)?;
         self.build_indexes();

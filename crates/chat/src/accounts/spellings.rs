@@ -54,11 +54,11 @@ impl Spellings {
         kind: AccountKind,
         account: &str,
         display_name: Option<&str>,
-        address: Option<&str>,
+        description: &str,
     ) {
         let skeletons: Vec<_> = [account].into_iter().chain(display_name).map(skeleton).collect();
         self.skeletons.set(user, skeletons.iter().map(String::as_str));
-        self.catalog.insert(Listing::new(user, kind, account, display_name), address);
+        self.catalog.insert(Listing::new(user, kind, account, display_name), Some(description));
     }
 
     pub(super) fn remove(&mut self, user: Index) {

@@ -66,6 +66,7 @@ struct Appearance {
     display_name: Option<Index>,
     status: Option<Index>,
     time_zone: Option<Index>,
+    profile: Vec<Index>,
     avatar: Option<FileId>,
     is_admin: bool,
     is_guest: bool,
@@ -106,6 +107,7 @@ fn appearance(chat: &ChatState, user: Index) -> Option<Appearance> {
         display_name: chat.accounts.stored_display_name(user).map(|name| name.set),
         status: chat.preferences.stored_status(user).map(|(text, _)| text.set),
         time_zone: chat.preferences.stored_time_zone(user).map(|zone| zone.set),
+        profile: chat.accounts.profile_fields.stored(user).map(|(_, value)| value.set).collect(),
         avatar: chat.files.avatar(user),
         is_admin: chat.accounts.is_admin(user),
         is_guest: chat.channels.is_guest(user),
@@ -141,7 +143,11 @@ fn news_in(chat: &ChatState, change: &Change, bot: Index) -> Option<News> {
     if matches!(change, Change::Emoji { .. }) {
         return Some(News::outside_channels(Kind::EmojiChanged, 0));
     }
-    let Change::Left { user, channel, .. } = *change else { return None };
+    let (user, channel) = match *change {
+        Change::Left { user, channel, .. } => (user, channel),
+        Change::Dropped { user, channel } if user == bot => (user, channel),
+        _ => return None,
+    };
     // A deleted account leaves all its channels, and one event about that person says so.
     let is_told =
         chat.accounts.user_names().is_listed(user) && (user == bot || chat.channels.is_member(bot, channel));

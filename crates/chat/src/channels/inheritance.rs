@@ -52,7 +52,12 @@ fn heir(chat: &ChatState, channel: Index) -> Option<Index> {
 
 /// The same once that user has gone.
 fn heir_after(chat: &ChatState, user: Index, channel: Index) -> Option<Index> {
-    let able = || chat.channels.members(channel).filter(|member| *member != user && may_own(chat, *member));
+    let is_passed_over =
+        |member| chat.cluster.rules().passes_over_banned_heirs() && chat.channels.has_ban(member, channel);
+    let able = || {
+        let others = chat.channels.members(channel).filter(|member| *member != user);
+        others.filter(|member| may_own(chat, *member) && !is_passed_over(*member))
+    };
     able()
         .find(|member| chat.accounts.is_person(*member) && !chat.accounts.is_unclaimed(*member))
         .or_else(|| able().next())

@@ -19,6 +19,8 @@ pub(crate) struct Memberships {
     by_user: BTreeSet<(Index, Index)>,
     /// Only channels that have members.
     by_channel: BTreeMap<Index, BTreeSet<Index>>,
+    /// The pairs that only a group or a list has made, with the user first. They end when none has the user any more.
+    derived: BTreeSet<(Index, Index)>,
 }
 
 impl Memberships {
@@ -37,6 +39,7 @@ impl Memberships {
             self.by_channel.remove(&channel);
         }
         self.by_user.remove(&(user, channel));
+        self.derived.remove(&(user, channel));
     }
 
     pub(super) fn contains(&self, user: Index, channel: Index) -> bool {
@@ -82,6 +85,11 @@ impl Channels {
     /// Whether the user has joined that channel.
     pub fn is_member(&self, user: Index, channel: Index) -> bool {
         self.memberships.contains(user, channel)
+    }
+
+    /// Whether only a group or a list has made the user a member.
+    pub fn is_derived_member(&self, user: Index, channel: Index) -> bool {
+        self.memberships.derived.contains(&(user, channel))
     }
 
     /// The members of a channel.
@@ -140,9 +148,27 @@ pub(crate) fn join_default_channels(chat: &mut ChatState, user: Index) {
     }
 }
 
-/// Makes somebody else a member, ends their ban, and lets their devices know.
+/// Makes these users [derived members](Channels::is_derived_member), and ends the memberships of those. Nobody is banned.
+pub(crate) fn derive_members(chat: &mut ChatState, channel: Index, entering: &[Index], leaving: &[Index]) {
+    let index = chat.last_applied() + 1;
+    for &user in entering {
+        add_member(chat, user, channel);
+        chat.channels.memberships.derived.insert((user, channel));
+        chat.channels.private_topics.notify(ConversationId::User(user), index);
+    }
+    // The owner goes last, so that the heir is somebody who stays.
+    let owner = channels::owner_of(chat, channel);
+    let (last, first): (Vec<Index>, Vec<_>) = leaving.iter().partition(|user| Some(**user) == owner);
+    for user in first.into_iter().chain(last) {
+        leave(chat, user, channel, index);
+    }
+    channels::pass_on(chat, channel);
+}
+
+/// Makes somebody else a member, whatever their groups are. It ends their ban, and lets their devices know.
 pub(crate) fn admit(chat: &mut ChatState, user: Index, channel: Index, index: Index) {
     add_member(chat, user, channel);
+    chat.channels.memberships.derived.remove(&(user, channel));
     chat.channels.private_topics.notify(ConversationId::User(user), index);
     if let Some(access) = chat.channels.access.get_mut(&channel) {
         access.banned.remove(&user);

@@ -63,6 +63,11 @@ impl Channels {
         self.access.get(&channel).is_some_and(|access| access.is_archived)
     }
 
+    /// Whether the user was removed from the channel, even if they may come back as an administrator.
+    pub(crate) fn has_ban(&self, user: Index, channel: Index) -> bool {
+        self.access.get(&channel).is_some_and(|access| access.banned.contains(&user))
+    }
+
     /// The entry that made a private channel public.
     pub(crate) fn opened_at(&self, channel: Index) -> Option<Index> {
         self.access.get(&channel)?.opened_at
@@ -94,6 +99,12 @@ pub fn may_moderate(chat: &ChatState, user: Index, channel: Index) -> bool {
     chat.channels.may_read(Some(user), channel)
         && !chat.channels.is_group(channel)
         && (chat.accounts.is_admin(user) || channels::owner_of(chat, channel) == Some(user))
+}
+
+/// Whether the user may tie a group to that channel. That opens a private one to people whom others choose.
+pub(crate) fn may_tie(chat: &ChatState, user: Index, channel: Index) -> bool {
+    may_moderate(chat, user, channel)
+        && (chat.channels.may_read(None, channel) || channels::owner_of(chat, channel) == Some(user))
 }
 
 /// Whether the user may make others members of that channel.
@@ -141,14 +152,15 @@ pub fn may_open(chat: &ChatState, user: Index, conversation: ConversationId) -> 
     }
 }
 
-pub(crate) fn is_banned(chat: &ChatState, user: Index, channel: Index) -> bool {
+/// Whether the user was removed from the channel, and cannot take part in it.
+pub fn is_banned(chat: &ChatState, user: Index, channel: Index) -> bool {
     // Without an owner, nobody might be left to manage the channel or to end the ban.
     let inherits = || {
         chat.cluster.rules().has_inheritance()
             && chat.accounts.is_admin(user)
             && channels::owner_of(chat, channel).is_none()
     };
-    chat.channels.access.get(&channel).is_some_and(|access| access.banned.contains(&user)) && !inherits()
+    chat.channels.has_ban(user, channel) && !inherits()
 }
 
 pub(crate) fn banned_from(chat: &ChatState, channel: Index) -> impl Iterator<Item = Index> {
@@ -215,5 +227,45 @@ pub(crate) fn require_moderator(
         Ok(channel)
     } else {
         Err(Refusal::Denied)
+    }
+}
+
+/// Returns the id of the channel if the author is an operator, who manages all channels without being in them. For other authors,
+/// it is `None`. Call it only for an operation that nobody else can request without a name.
+fn channel_of_operator(
+    chat: &ChatState,
+    context: ApplyContext,
+    channel: &NameRef,
+) -> Result<Option<Index>, Refusal> {
+    if context.author != OPERATOR
+        || context.is_imported
+        || !chat.cluster.rules().lets_operators_manage_channels()
+    {
+        return Ok(None);
+    }
+    chat.channels.names.require(channel, Refusal::NoSuchChannel)?;
+    let channel = channel.id(context.index);
+    if chat.channels.is_group(channel) { Err(Refusal::PrivateConversation) } else { Ok(Some(channel)) }
+}
+
+/// Like [`require_moderator`], but an [operator](channel_of_operator) passes too.
+pub(crate) fn require_manager(
+    chat: &ChatState,
+    context: ApplyContext,
+    channel: &NameRef,
+) -> Result<Index, Refusal> {
+    channel_of_operator(chat, context, channel)?.map_or_else(|| require_moderator(chat, context, channel), Ok)
+}
+
+/// Like [`require_writer`], but an [operator](channel_of_operator) passes too.
+pub(crate) fn require_writer_or_operator(
+    chat: &ChatState,
+    context: ApplyContext,
+    channel: &NameRef,
+) -> Result<Index, Refusal> {
+    match channel_of_operator(chat, context, channel)? {
+        Some(channel) if chat.channels.is_archived(channel) => Err(Refusal::Archived),
+        Some(channel) => Ok(channel),
+        None => require_writer(chat, context, channel),
     }
 }

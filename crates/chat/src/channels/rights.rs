@@ -50,6 +50,8 @@ pub fn rights(chat: &ChatState, user: Index, conversation: ConversationId) -> Ri
         ("delete_channel", manages),
         ("retention", manages),
         ("handle", manages),
+        ("tie", manages && channel.is_some_and(|channel| channels::may_tie(chat, user, channel))),
+        ("untie", manages),
         ("hook", manages && !is_archived),
         (
             "default_channel",

@@ -108,5 +108,13 @@ rules! {
         audits_all_addresses,
         /// Pushes go on without content after a session of single sign-on has expired.
         pushes_after_sign_on,
+        /// Profiles have fields, which a provider fills in.
+        has_profile_fields,
+        /// Groups fill channels, so a restore takes nobody's membership for granted.
+        has_user_groups,
+        /// Operators manage all channels, as `papo apply` needs.
+        lets_operators_manage_channels,
+        /// Somebody who is banned from a channel does not inherit it. An administrator may have joined it nevertheless.
+        passes_over_banned_heirs,
     }
 }

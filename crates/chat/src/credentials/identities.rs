@@ -22,6 +22,9 @@ pub(crate) struct Identities {
     pub(crate) former: IdentityMap,
     /// The identities that may make an account, each with the one that was taken for theirs; 0 for a deleted one.
     admitted: BTreeMap<String, Index>,
+    /// The accounts that have lost an identity. The user groups take them, so it is empty between entries.
+    #[serde(skip)]
+    disconnected: Vec<Index>,
 }
 
 /// Leads from identities to accounts, and back.
@@ -91,6 +94,7 @@ impl Identities {
             return;
         };
         self.users.remove(&before);
+        self.disconnected.push(before);
         // A move leaves each account that has several identities with the last in their order.
         if self.users.len() != self.accounts.by_user.len() {
             self.users = self.accounts.by_user.iter().cloned().collect();
@@ -99,10 +103,15 @@ impl Identities {
 
     pub(crate) fn remove_user(&mut self, user: Index) {
         if self.users.remove(&user).is_some() {
+            self.disconnected.push(user);
             for identity in self.accounts.take(user) {
                 self.former.insert(identity, user);
             }
         }
+    }
+
+    pub(crate) fn take_disconnected(&mut self) -> Vec<Index> {
+        std::mem::take(&mut self.disconnected)
     }
 
     pub(super) fn forget_former(&mut self, user: Index) {

@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use papo_protocol::ConversationId;
 use papo_protocol::log::{ErasableData, Index, Name};
-use papo_protocol::operation::Mentions;
+use papo_protocol::operation::{Mentions, SetHandle};
 use serde::{Deserialize, Serialize};
 
 use crate::ending::Ending;
@@ -23,8 +23,7 @@ use crate::{ChatState, HandleMention};
 
 pub(crate) use self::former::*;
 
-/// The most handles of the chat. All of them fit into one reply.
-pub(crate) const MAX_HANDLES: usize = 1000;
+pub(crate) const MAX_HANDLES: usize = SetHandle::MAX_HANDLES;
 
 /// The state of this subject.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -53,7 +52,7 @@ impl Handles {
         self.former.get(&handle).copied()
     }
 
-    fn handle_of(&self, channel: Index) -> Option<Index> {
+    pub(crate) fn handle_of(&self, channel: Index) -> Option<Index> {
         self.channels.iter().find_map(|(handle, its)| (*its == channel).then_some(*handle))
     }
 }

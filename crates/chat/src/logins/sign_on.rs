@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use papo_protocol::log::{Index, Name, Text};
 use papo_protocol::operation::{
-    RefuseLogin, RefuseLoginFields, SetProfile, SsoClaims, SsoClaimsFields, SsoEmail,
+    RefuseLogin, RefuseLoginFields, SetProfile, SetProfileField, SsoClaims, SsoClaimsFields, SsoEmail,
 };
 use papo_protocol::{Doubt, Operation, Refusal, Trace};
 
@@ -98,12 +98,20 @@ fn refresh(chat: &ChatState, user: Index, said: &SsoClaimsFields) -> Option<Oper
         let SsoClaimsFields { display_name, display_key, .. } = said.clone();
         return Some(SetProfile { display_name, display_key }.into());
     }
-    let traces = Trace::join(&[
+    let mut traces = vec![
         (Trace::Address, address),
         (Trace::VerifiedAddress, verified),
         (Trace::UserName, plain(said.user_name.as_ref())),
         (Trace::DisplayName, name),
-    ]);
+    ];
+    for (&field, value) in said.profile.iter().filter(|_| chat.cluster.rules().has_profile_fields()) {
+        let present = chat.accounts.profile_fields.value(user, field);
+        if present != Some(value) && has_changed(Trace::Profile(field), value).unwrap_or(present.is_none()) {
+            return Some(SetProfileField { user: None, field, value: Some(value.as_str().into()) }.into());
+        }
+        traces.push((Trace::Profile(field), Some(value)));
+    }
+    let traces = Trace::join(&traces);
     (before.unwrap_or_default() != traces).then(|| {
         let mut note = SsoClaims::new(said.identity.clone());
         note.0.traces = Some(traces.into());

@@ -112,6 +112,8 @@ pub struct ApplyContext {
     pub is_imported: bool,
     /// Whether it was imported from a backup. Then it was allowed, whatever it does.
     pub is_restored: bool,
+    /// Whether an import has restored it although nobody has requested it, to bring what its source only implies.
+    pub is_implied: bool,
     /// Whether it was written in a chat that had read markers. Older and imported messages count as read.
     pub is_tracked: bool,
 }

@@ -25,7 +25,7 @@ pub(crate) fn may_manage_bot(chat: &ChatState, user: Index, bot: Index) -> bool 
 
 pub(crate) fn may_manage_hooks(chat: &ChatState, user: Index, channel: Index) -> bool {
     if user == OPERATOR {
-        chat.channels.may_read(None, channel)
+        chat.cluster.rules().lets_operators_manage_channels() || chat.channels.may_read(None, channel)
     } else {
         channels::may_moderate(chat, user, channel)
     }

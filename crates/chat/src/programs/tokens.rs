@@ -99,6 +99,10 @@ impl Tokens {
         !self.by_id.contains_key(&digest.id()) && !self.revoked.contains(&digest.id())
     }
 
+    pub(crate) fn is_revoked(&self, id: u64) -> bool {
+        self.revoked.contains(&id) && !self.by_id.contains_key(&id)
+    }
+
     /// Comparing hashes reveals nothing about a token, however long it takes.
     fn find(&self, token: &str) -> Option<(u64, &Token)> {
         let digest = TokenDigest::of(token);
@@ -174,6 +178,13 @@ fn revoke_tokens_with(chat: &mut ChatState, user: Index, is_meant: impl Fn(&Toke
         .filter(|id| chat.programs.token(*id).is_some_and(&is_meant))
         .collect();
     revoke_tokens(chat, ids);
+}
+
+/// Keeps a token that a backup knows only as ended from being created again, as `papo apply` would try.
+pub(crate) fn note_ended_token(chat: &mut ChatState, id: u64) {
+    if chat.cluster.rules().lets_operators_manage_channels() && chat.programs.token(id).is_none() {
+        chat.programs.tokens.revoked.insert(id);
+    }
 }
 
 /// Ends these tokens, and erases their labels.

@@ -74,7 +74,14 @@ impl Asker<'_> {
         other.map(ConversationId::User).ok_or(Refusal::NoSuchUser)
     }
 
-    /// The same, if the asker may also let it know what they are doing.
+    /// The channel, if the asker may read it or is an operator.
+    pub(crate) fn overseen_channel(&self, channel: &NameRef) -> Result<Index, Refusal> {
+        let id = channel.name().and_then(|name| channels::id_of(self.chat, NameKind::Channel, name));
+        id.filter(|id| self.chat.channels.may_oversee(self.user.unwrap_or(OPERATOR), *id))
+            .ok_or(Refusal::NoSuchChannel)
+    }
+
+    /// The [conversation](Self::conversation), if the asker may also let it know what they are doing.
     pub(crate) fn conversation_to_signal(
         &self,
         channel: Option<&NameRef>,

@@ -41,6 +41,8 @@ pub(super) fn access_grant_of(chat: &ChatState, act: Act, operation: &Operation)
             | AuditAction::RegistrationAuto
             | AuditAction::RegistrationOpen
             | AuditAction::AdmitKeyless
+            | AuditAction::TieGroup
+            | AuditAction::AddToGroup
             | AuditAction::DeviceCopiesOn => Some(setting(act)),
             AuditAction::ReinstateAddress => Some(AccessGrant::Address),
             AuditAction::Dismiss
@@ -99,6 +101,11 @@ pub(super) fn access_grant_of(chat: &ChatState, act: Act, operation: &Operation)
         | AuditAction::RegistrationInvite
         | AuditAction::RegistrationClosed
         | AuditAction::RefuseKeyless
+        | AuditAction::UntieGroup
+        | AuditAction::SetGroup
+        | AuditAction::DeleteGroup
+        | AuditAction::RemoveFromGroup
+        | AuditAction::Declare
         | AuditAction::ReinstateLogin => None, }
 }
 

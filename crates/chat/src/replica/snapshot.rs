@@ -17,7 +17,7 @@ use crate::replica::{Chat, Recovery};
 use crate::{ChatState, RequestBlock, SnapshotSource};
 
 /// Raise it whenever the state gains, loses or reorders a field. There are no migrations: other versions are ignored.
-const VERSION: u32 = 26;
+const VERSION: u32 = 27;
 
 /// What to store. Store it only once the log's erasures up to [`Snapshot::index`] are durable, since a start from it does not
 /// repeat them.

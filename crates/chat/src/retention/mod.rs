@@ -95,6 +95,10 @@ impl Retention {
         }
     }
 
+    pub(crate) const fn has_had_messages(&self) -> bool {
+        self.last_written != 0
+    }
+
     /// Whether this entry holds the setting that is in force for a channel, or for the whole chat.
     pub(super) fn is_in_force(&self, channel: Option<Index>, entry: Index) -> bool {
         self.settings.get(&channel).is_some_and(|setting| setting.entry == entry)

@@ -1,7 +1,7 @@
 //! What holds for every operation in the list, including later additions.
 
 use papo_protocol::log::Entry;
-use papo_protocol::{CLUSTER_VERSION, Operation};
+use papo_protocol::{CLUSTER_VERSION, GroupId, Operation};
 use serde_json::{Value, json};
 
 use super::support::{Chat, channel, client_id, text_of};
@@ -76,6 +76,11 @@ fn samples() -> impl Iterator<Item = Operation> {
         if *wire_name == "hook_settings" {
             fields["notify"] = json!([TEXTS[2]]);
             fields["language"] = json!("en");
+        }
+        if ["profile_field", "user_group", "sso_groups", "tie"].contains(wire_name) {
+            (fields["field"], fields["value"]) = (json!("title"), json!(TEXTS[3]));
+            (fields["source"], fields["group"]) = (json!("scim"), json!(TEXTS[3]));
+            (fields["groups"], fields["id"]) = (json!([TEXTS[3]]), json!(GroupId::of_directory([7; 16])));
         }
         if *wire_name == "next_time" {
             fields["at"] = json!(1);

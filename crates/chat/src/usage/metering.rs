@@ -91,8 +91,8 @@ pub(crate) fn note_in_usage(
             if is_accepted && let Some(bytes) = erasable_bytes(chat, operation) {
                 chat.usage.hold_text(entry.index, LongText::new(payer, bytes));
             }
-            if is_accepted {
-                note_holdings(chat, payer, operation, context);
+            if let Some(update) = update {
+                note_holdings(chat, payer, operation, context, update);
                 note_writer(chat, payer, operation, context);
             }
             if !context.is_imported && !is_upkeep {
@@ -163,7 +163,13 @@ fn bytes_of(holding: Holding, operation: &Operation) -> u32 {
     }
 }
 
-fn note_holdings(chat: &mut ChatState, payer: Index, operation: &Operation, context: ApplyContext) {
+fn note_holdings(
+    chat: &mut ChatState,
+    payer: Index,
+    operation: &Operation,
+    context: ApplyContext,
+    update: &ViewUpdate,
+) {
     let ChatState { usage, accounts, channels, .. } = chat;
     let index = context.index;
     // A person's own memberships are limited by the number of channels, and administrators fill channels with everybody.
@@ -177,6 +183,13 @@ fn note_holdings(chat: &mut ChatState, payer: Index, operation: &Operation, cont
         }
         Operation::CreateGroup(group) if pays_for_members && channels.channel_names().has(index) => {
             group.users.iter().for_each(|user| usage.hold_member(payer, index, user.id(index)));
+        }
+        Operation::TieGroup(_) | Operation::SetGroupMember(_) if pays_for_members => {
+            for change in &update.changes {
+                if let Change::Joined { user, channel } = *change {
+                    usage.hold_member(payer, channel, user);
+                }
+            }
         }
         // A person may take the name of hooks that have ended.
         Operation::Login(_) if accounts.is_person(context.author) => {
@@ -285,7 +298,7 @@ impl Usage {
             ended.iter().for_each(|holding| self.release((erased.index(), *holding)));
         }
         for change in &update.changes {
-            if let Change::Left { user, channel, .. } = *change {
+            if let Change::Left { user, channel, .. } | Change::Dropped { user, channel } = *change {
                 self.release_member(channel, user);
             }
         }

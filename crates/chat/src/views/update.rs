@@ -108,8 +108,10 @@ pub enum Change {
     Watching { user: Index, channel: Index, is_watching: bool },
     /// A user joined a channel without an invitation.
     Arrived { user: Index, channel: Index },
-    /// A user left a channel, or was removed `by` somebody. This and the next two change no list, but are [signalled](crate::Live::announce).
+    /// A user left a channel, or was removed `by` somebody. This and the next three change no list, but are [signalled](crate::Live::announce).
     Left { user: Index, channel: Index, by: Option<Index> },
+    /// A user has lost a channel with their group. Only they are told, because thousands may go at once.
+    Dropped { user: Index, channel: Index },
     /// A user's display name, role or access has changed.
     Person { user: Index },
     /// A user has changed what they are notified of.

@@ -27,6 +27,7 @@ mod paging;
 mod people;
 mod people_changes;
 mod personal;
+mod profiles;
 mod ranking;
 mod reactions;
 mod receipts;
@@ -43,6 +44,7 @@ mod targets;
 mod team;
 mod unread;
 mod usage;
+mod user_groups;
 mod wrong_clock;
 
 use papo_fuzz::MemoryChat;

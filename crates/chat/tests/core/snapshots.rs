@@ -238,7 +238,7 @@ fn the_layout_changes_only_with_the_version() {
     let found = (snapshot_of(&log).state[0], &hasher.finalize().to_hex()[..16]);
     assert_eq!(
         found,
-        (26, "ce3f9fdebb2617ca"),
+        (27, "8a1b63590a58b96c"),
         "if the state's fields have changed since the last release, raise VERSION in replica/snapshot.rs"
     );
 }

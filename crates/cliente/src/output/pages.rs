@@ -35,6 +35,9 @@ impl Writer<'_> {
         let events = page.events.iter().filter_map(|event| {
             let what = match event.service.as_str() {
                 "join" => membership(true).to_owned(),
+                "tie" if event.details.contains_key("remove") => {
+                    channel_change("untie", event.details.get("group").map(String::as_str))?
+                }
                 service => channel_change(service, event.details.values().next().map(String::as_str))?,
             };
             Some((event.index, self.did(&event.by, Some(of), &what)))

@@ -77,6 +77,9 @@ impl Writer<'_> {
                 let bar = self.text.paint.bar(if let ColorChange::To(color) = color { *color } else { None });
                 Some(format!("{head}: {}", self.body(text, &mentioned(mentions, *mentions_all), &bar)))
             }
+            Operation::TieGroup(tie) => {
+                did(&channel_change(if tie.remove { "untie" } else { "tie" }, tie.group.as_str())?)
+            }
             Operation::React(React { target, emoji, remove, .. }) => {
                 let (emoji, message) = (clean::line(emoji), self.quote(*target));
                 did(&if *remove {
@@ -246,6 +249,13 @@ pub(super) fn channel_change(service: &str, detail: Option<&str>) -> Option<Stri
         ),
         ("announcements", Some(_removed)) => {
             say!("deixou todos publicarem de novo", "let everybody post again")
+        }
+        ("tie", Some(group)) => say!(
+            "ligou o grupo {group} ao canal: quem está nele entra aqui",
+            "tied the group {group} to the channel: its people enter here"
+        ),
+        ("untie", Some(group)) => {
+            say!("desligou o grupo {group} do canal", "untied the group {group} from the channel")
         }
         ("retention", Some(days)) => retention::change(days.parse().ok()?),
         _ => return None,

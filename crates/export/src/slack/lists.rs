@@ -144,6 +144,9 @@ impl<'a> Directory<'a> {
                 "is_bot": person.is_bot,
                 "papo": { "name": person.name, "picture": person.picture },
             });
+            for (field, value) in &person.profile {
+                user["profile"][field.as_str()] = value.as_str().into();
+            }
             if stranded.contains(index) {
                 (user["is_restricted"], user["deleted"]) = (false.into(), true.into());
                 (user["papo"]["is_restricted"], user["papo"]["deleted"]) =

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
+use papo_protocol::ProfileField;
 use papo_protocol::accounts::address;
 use serde_json::Value;
 
@@ -57,6 +58,9 @@ impl Reader<'_, '_> {
         person.display_name = first_label([&user["display_name"], &full_name, &user["nickname"]])
             .or(person.display_name.take());
         person.picture = picture.map(Into::into).or(person.picture.take());
+        person
+            .profile
+            .extend(ProfileField::shorten(&string(&user["position"])).map(|it| (ProfileField::Title, it)));
         person.is_deactivated |= is_set(&user["delete_at"]);
         person.is_listed = true;
         for team in items(&user["teams"]) {
@@ -75,7 +79,6 @@ impl Reader<'_, '_> {
         self.to.note_unused(
             user,
             &[
-                ("position", "job titles"),
                 ("custom_status", "statuses"),
                 ("notify_props", "personal settings"),
                 ("description", "descriptions of bots"),

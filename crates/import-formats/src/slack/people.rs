@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, HashSet};
 
+use papo_protocol::ProfileField;
 use papo_protocol::accounts::address;
 use serde_json::Value;
 
@@ -91,6 +92,12 @@ impl Reader<'_, '_> {
             email: first_label([&profile["email"], &user["email"]])
                 .map(|email| address::repair(&email))
                 .filter(|email| !email.ends_with(NO_EMAIL_DOMAIN)),
+            // Slack's own export has a department only among the custom fields, without its name.
+            profile: ProfileField::ALL
+                .iter()
+                .filter_map(|field| Some((*field, ProfileField::shorten(&string(&profile[field.as_str()]))?)))
+                .collect(),
+            time_zone: first_label([&user["tz"]]),
             role,
             is_listed: true,
             is_deactivated: papo::flag(user, "deleted"),
@@ -101,16 +108,7 @@ impl Reader<'_, '_> {
         if let Some(bot) = first_label([&profile["bot_id"]]) {
             self.to.people.entry(bot).or_insert(person);
         }
-        self.to.note_unused(user, &[("tz", "time zones")]);
-        self.to.note_unused(
-            profile,
-            &[
-                ("title", "job titles"),
-                ("phone", "phone numbers"),
-                ("status_text", "statuses"),
-                ("fields", "custom profiles"),
-            ],
-        );
+        self.to.note_unused(profile, &[("status_text", "statuses"), ("fields", "custom profiles")]);
         Ok(())
     }
 

@@ -1,5 +1,7 @@
 //! The accounts of the chat.
 
+use std::collections::BTreeSet;
+
 use papo_import_formats::Person;
 use papo_protocol::accounts::address;
 use papo_protocol::consequences::{ConflictKey, Decision, MergeRule, Origin};
@@ -28,6 +30,9 @@ pub(crate) struct User {
     pub(crate) email: Option<String>,
     pub(crate) picture_set_at: Option<Index>,
     pub(crate) has_had_display_name: bool,
+    pub(crate) has_had_time_zone: bool,
+    /// The names of the fields of their profile that were ever set or removed.
+    pub(crate) decided_fields: BTreeSet<String>,
     /// See [`papo_chat::Candidate::with_traces`].
     pub(crate) erased_traces: String,
     pub(crate) claimed_traces: String,
@@ -83,6 +88,8 @@ impl User {
             ConflictKey::Traces => self.erased_traces = decision.value.clone().unwrap_or_default(),
             ConflictKey::Claims => self.claimed_traces = decision.value.clone().unwrap_or_default(),
             ConflictKey::DisplayName => self.has_had_display_name = true,
+            ConflictKey::TimeZone => self.has_had_time_zone = true,
+            ConflictKey::ProfileField => self.decided_fields.extend(decision.thing.key.clone()),
             ConflictKey::Picture => self.picture_set_at = Some(index),
             // Only `Decisions` needs the other matters.
             _ => {}

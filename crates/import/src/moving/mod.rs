@@ -11,9 +11,11 @@ mod input;
 mod links;
 mod messages;
 mod people;
+mod profiles;
 mod report;
 mod slack;
 mod teams;
+mod user_groups;
 mod writer;
 
 use std::io::stdout;
@@ -25,10 +27,11 @@ use papo_import_formats::links::Directory;
 use papo_import_formats::table::{self, Table};
 use papo_import_formats::{Contents, DEFAULT_MAX_BYTES, Export, MessageId, Person, Role};
 use papo_protocol::log::Index;
+use papo_protocol::{CLUSTER_VERSION, Operation};
 use papo_service::stage::note;
 use papo_service::{Failure, print_line};
 
-use crate::chat::Chat;
+use crate::chat::{Chat, cluster_version};
 use crate::here::{Here, Purpose};
 use crate::id::Id;
 use links::Page;
@@ -82,6 +85,7 @@ struct Run<'a> {
     here: Here,
     writer: Writer<'a>,
     report: Report,
+    cluster_version: u32,
 }
 
 impl Job {
@@ -113,6 +117,7 @@ impl Job {
                 Ok(chat) => (Here::read(*chat, Purpose::OtherChat)?, None),
                 Err(why) => (Here::default(), Some(why.to_string())),
             };
+            let cluster_version = chat.as_mut().map_or(Ok(CLUSTER_VERSION), |chat| cluster_version(*chat))?;
             self.recognize_team(&here)?;
             self.recall_public_teams(&here);
             let mut report = Report::new(&self, *began.get_or_insert(here.last));
@@ -123,7 +128,7 @@ impl Job {
             };
             let writer = Writer::new(target, here.last);
             let directory = Directory::new(&self.export.contents);
-            let mut run = Run { job: &self, directory, here, writer, report };
+            let mut run = Run { job: &self, directory, here, writer, report, cluster_version };
             match run.pass() {
                 Err(_) if run.writer.is_outdated() && attempts.next().is_some() => {
                     note("Accounts or channels have just changed, so the chat is read again.");
@@ -176,6 +181,7 @@ impl Job {
 impl Run<'_> {
     fn pass(&mut self) -> Result<(), Failure> {
         let people = self.import_people()?;
+        self.import_profiles(&people)?;
         self.remember_public_teams()?;
         let places = self.import_conversations(&people)?;
         self.tell_of_teams(&places);
@@ -184,6 +190,17 @@ impl Run<'_> {
         self.import_messages(&people, &places)?;
         self.tell_of_empty(&places);
         self.archive_channels(&places)?;
+        self.import_user_groups(&people)?;
         self.report.require_all()
+    }
+
+    /// Whether the chat has this operation yet. If not, the report says `what` is left out.
+    fn is_offered(&mut self, operation: &str, what: &str) -> bool {
+        let is_offered =
+            Operation::introduced_in(operation).is_some_and(|since| since <= self.cluster_version);
+        if !is_offered {
+            self.report.notes.left_out.add(what, "an import after `papo upgrade` brings them");
+        }
+        is_offered
     }
 }

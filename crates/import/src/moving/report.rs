@@ -30,6 +30,8 @@ pub(super) enum Kind {
     Pictures,
     #[strum(to_string = "custom emoji")]
     Emoji,
+    #[strum(to_string = "user groups")]
+    UserGroups,
 }
 
 pub(super) struct Report {

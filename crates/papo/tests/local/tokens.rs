@@ -52,6 +52,7 @@ fn an_operator_lets_programs_in_and_out_again() {
     assert!(post(&second).is_ok());
     printed(&local, &["revoke", &second]);
     assert!(printed(&local, &["tokens"]).contains("(no token)"));
+    assert!(printed(&local, &["hook", "cofre", "vault"]).starts_with("hook_"));
 
     for (arguments, cause) in [
         (&["bot", "ANA"][..], "the name ANA is taken by a person"),
@@ -59,8 +60,7 @@ fn an_operator_lets_programs_in_and_out_again() {
         (&["bot", "other", " "], "a label is"),
         (&["token", "other"], "there is no bot other"),
         (&["token", "ana"], "ana is not a bot"),
-        (&["hook", "nada", "alerts"], "there is no public channel nada"),
-        (&["hook", "cofre", "alerts"], "there is no public channel cofre"),
+        (&["hook", "nada", "alerts"], "there is no channel nada"),
         (&["hook", "geral", "deploy"], "the name deploy is taken by a bot"),
         (&["revoke", &first], "no such token"),
         (&["revoke", "deploy"], "neither a token nor an id"),

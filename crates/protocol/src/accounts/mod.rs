@@ -7,6 +7,7 @@ pub(super) mod device_label;
 pub mod directory;
 pub(super) mod listings;
 pub mod operations;
+pub(super) mod profile;
 pub(super) mod reads;
 pub mod roles;
 /// What a session token claims, and how it is written.

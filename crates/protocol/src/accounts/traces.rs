@@ -1,5 +1,7 @@
 use data_encoding::HEXLOWER;
 
+use super::profile::ProfileField;
+
 /// What a trace is made of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Trace {
@@ -13,6 +15,8 @@ pub enum Trace {
     UserName,
     /// The name that others see.
     DisplayName,
+    /// A field of the profile.
+    Profile(ProfileField),
 }
 
 impl Trace {
@@ -20,7 +24,7 @@ impl Trace {
     pub fn of(self, value: &str) -> String {
         let value = match self {
             Self::Address | Self::VerifiedAddress | Self::UserName => value.to_ascii_lowercase(),
-            Self::ExternalId | Self::DisplayName => value.to_owned(),
+            Self::ExternalId | Self::DisplayName | Self::Profile(_) => value.to_owned(),
         };
         let hash = blake3::derive_key("papo trace", value.as_bytes());
         format!("{}{}", self.prefix(), HEXLOWER.encode(&hash[..16]))
@@ -44,6 +48,7 @@ impl Trace {
             Self::ExternalId => 'I',
             Self::UserName => 'U',
             Self::DisplayName => 'D',
+            Self::Profile(field) => (b'0' + field as u8) as char,
         }
     }
 }

@@ -1,6 +1,8 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::operation::DeclaredKeys;
+
 /// A description of a channel. All names are display names.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct ChannelInfo {
@@ -36,6 +38,9 @@ pub struct ChannelInfo {
     /// Who may post then, besides those who manage it.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub posters: Vec<String>,
+    /// The settings that the file of `papo apply` has, if that names the channel.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub declared: Option<DeclaredKeys>,
     /// Its members, by id: in the order in which their names entered the log.
     pub users: Vec<String>,
     /// The number of all its members, if the request had a `limit`, a `member` or a `count`.

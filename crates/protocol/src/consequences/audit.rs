@@ -109,6 +109,13 @@ pub enum AuditAction {
     AdmitKeyless,
     RefuseKeyless,
     DeleteCreations,
+    TieGroup,
+    UntieGroup,
+    SetGroup,
+    DeleteGroup,
+    AddToGroup,
+    RemoveFromGroup,
+    Declare,
 }
 
 impl AuditAction {

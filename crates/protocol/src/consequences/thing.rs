@@ -234,6 +234,24 @@ pub enum ConflictKey {
     /// When a scheduled message or a reminder repeats.
     #[strum(to_string = "repetition")]
     Recurrence,
+    /// One field of a profile, by its name.
+    #[strum(to_string = "field of the profile")]
+    ProfileField,
+    /// The name of a user group, and whether it exists, by its id.
+    #[strum(to_string = "user group")]
+    UserGroup,
+    /// Whether somebody is in a user group, or on the list of a channel.
+    #[strum(to_string = "place in a group or on a list")]
+    GroupMember,
+    /// The groups that a provider has last named for a person.
+    #[strum(to_string = "groups at the provider")]
+    SsoGroups,
+    /// Whether a user group is tied to a channel, by its id.
+    #[strum(to_string = "tie to a group")]
+    Tie,
+    /// What the file of `papo apply` manages.
+    #[strum(to_string = "place in the team's file")]
+    Declaration,
 }
 
 impl ConflictKey {
@@ -260,6 +278,9 @@ impl ConflictKey {
             | Self::Twin
             | Self::Devices
             | Self::BotAddresses
+            | Self::ProfileField
+            | Self::GroupMember
+            | Self::SsoGroups
             | Self::Placement => true,
             Self::Existence
             | Self::SecondFactorRule
@@ -315,6 +336,9 @@ impl ConflictKey {
             | Self::AnyHour
             | Self::NotifyAnyway
             | Self::Recurrence
+            | Self::UserGroup
+            | Self::Tie
+            | Self::Declaration
             | Self::Subscription => false,
         }
     }

@@ -68,6 +68,8 @@ impl Operation {
             Self::SetCommand(it) => unless(it.remove, Holds(Holding::Command)),
             Self::SetSubject(it) => unless(it.subject.is_none(), Holds(Holding::Text)),
             Self::Repeat(it) => unless(it.rule.is_none(), Holds(Holding::Text)),
+            Self::SetGroupMember(it) => unless(it.remove, Holds(Holding::Member)),
+            Self::TieGroup(it) => unless(it.remove, Holds(Holding::Member)),
 
             Self::React(it) => unless(it.remove, Entry),
             Self::Pin(it) => unless(it.remove, Entry),
@@ -75,6 +77,8 @@ impl Operation {
             Self::SetAvatar(it) => unless(it.file.is_none(), Entry),
             Self::SetEmail(it) => unless(it.email.is_none(), Entry),
             Self::SetBotAddresses(it) => unless(it.remove, Entry),
+            Self::SetProfileField(it) => unless(it.value.is_none(), Entry),
+            Self::SetUserGroup(it) => unless(it.remove, Entry),
 
             // Logging in, with all that it may ask for.
             Self::Login(_)
@@ -82,6 +86,7 @@ impl Operation {
             | Self::SsoClaims(_)
             | Self::SsoEmail(_)
             | Self::SsoDismiss(_)
+            | Self::SsoGroups(_)
             | Self::SetPassword(_)
             | Self::EnableSecondFactor(_)
             | Self::DisableSecondFactor(_)
@@ -215,6 +220,7 @@ impl Operation {
             | Self::SetAnyHour(_)
             | Self::AllowNotifyAnyway(_)
             | Self::NotifyAnyway(_)
+            | Self::Declare(_)
             | Self::SetNextTime(_) => Entry,
         }
     }

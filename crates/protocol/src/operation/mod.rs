@@ -33,6 +33,7 @@ pub use super::apps::operations::press::PressFields;
 pub use super::apps::operations::show_view::{ShowViewFields, ViewAction};
 pub use super::attention::operations::markers::Marker;
 pub use super::attention::operations::repeat::Recurrence;
+pub use super::declarations::operations::declare::{DeclaredKey, DeclaredKeys};
 pub use super::logins::operations::login_refused::RefuseLoginFields;
 pub use super::logins::operations::sso_claims::SsoClaimsFields;
 pub use super::mail::MailLanguage;
@@ -204,6 +205,12 @@ operations! {
     "notify_anyway" 6 attention::notify_anyway::NotifyAnyway,
     "repeat" 6 attention::repeat::Repeat,
     "next_time" 6 attention::next_time::SetNextTime,
+    "profile_field" 6 accounts::profile_field::SetProfileField,
+    "user_group" 6 user_groups::user_group::SetUserGroup,
+    "group_member" 6 user_groups::group_member::SetGroupMember,
+    "sso_groups" 6 user_groups::sso_groups::SsoGroups,
+    "tie" 6 user_groups::tie::TieGroup,
+    "declare" 6 declarations::declare::Declare,
 }
 
 /// What is known of one kind of operation without the state of the chat.
@@ -354,6 +361,24 @@ impl Operation {
         matches!(
             self,
             Self::StartUpload(_) | Self::UploadChunk(_) | Self::CancelUpload(_) | Self::AttachFile(_)
+        )
+    }
+
+    /// Whether an operator may request it. A public channel is the one thing that needs no name either.
+    pub fn may_be_operators(&self) -> bool {
+        matches!(self, Self::CreateChannel(_)) || self.facts().requester.may_be_operator()
+    }
+
+    /// Whether operators may request it only since cluster version 6.
+    pub const fn is_new_for_operators(&self) -> bool {
+        matches!(
+            self,
+            Self::CreateChannel(CreateChannel { private: true, .. })
+                | Self::SetSubject(_)
+                | Self::SetHandle(_)
+                | Self::SetDefaultChannel(_)
+                | Self::TransferChannel(_)
+                | Self::SetTeamName(_)
         )
     }
 

@@ -22,6 +22,9 @@ pub use super::administration::reads::cluster::{
 };
 pub use super::administration::reads::departure::{Handover, PassedChannel, PassedHook};
 pub use super::administration::reads::greeting::Greeting;
+pub use super::administration::reads::inspect_team::{
+    ChannelSettings, ChatSettings, NameUse, NameUser, TeamState,
+};
 pub use super::administration::reads::takeout::lists::{TakeoutChannel, TakeoutPerson};
 pub use super::administration::reads::takeout::messages::TakeoutMessage;
 pub use super::administration::reads::takeout::{TakeoutFormat, TakeoutPage, TakeoutPart};
@@ -103,6 +106,9 @@ pub use crate::preferences::personal::PersonStatus;
 pub use crate::preferences::reads::local_time::PersonZone;
 pub use crate::preferences::reads::preferences::{ChosenConversation, ChosenLevel, ChosenPreferences};
 pub use crate::preferences::reads::sidebar::{ArrangedConversation, Section, SidebarLayout};
+pub use crate::user_groups::reads::group_members::{GroupMemberInfo, GroupMemberPage};
+pub use crate::user_groups::reads::ties::{TieInfo, TieList, TiePreview};
+pub use crate::user_groups::reads::user_groups::{UserGroupInfo, UserGroupPage};
 
 // The name on the wire and its alias, the cluster version from which on every servidor offers it, the query, and its reply.
 queries! {
@@ -191,6 +197,10 @@ queries! {
     "changed_lists" 5 attention::changed_lists::ChangedLists => ListChanges,
     "suspensions" 6 recovery::suspensions::ListSuspensions => SuspensionPage,
     "admission_rules" 6 logins::admission_rules::DescribeAdmission => AdmissionRules,
+    "user_groups" 6 user_groups::user_groups::ListUserGroups => UserGroupPage,
+    "group_members" 6 user_groups::group_members::ListGroupMembers => GroupMemberPage,
+    "ties" 6 user_groups::ties::ListTies => TieList,
+    "inspect_team" 6 administration::inspect_team::InspectTeam => TeamState,
 }
 
 /// Handles one kind of query.

@@ -267,7 +267,7 @@ fn attachments(files: &mut Vec<Attachment>, origin: Origin) -> Result<bool, BadP
 }
 
 /// Whether a character would break its line, or turn the rest of it around.
-fn is_harmful(c: char) -> bool {
+pub(crate) fn is_harmful(c: char) -> bool {
     c.is_control() || matches!(c, '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }
 

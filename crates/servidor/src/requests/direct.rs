@@ -86,7 +86,7 @@ impl<B> ClientRequests<B> {
         self.submitter.receive_clock(request.clock);
         let (origin, service) = (Origin::Direct { envelope }, request.service());
         // Brokers cannot tell an operator from a service, and without an id, different requests would count as one.
-        let is_operators = matches!(&request.body, Body::Write(it) if it.facts().requester.may_be_operator());
+        let is_operators = matches!(&request.body, Body::Write(it) if it.may_be_operators());
         if service.is_write() && !(is_operators && request.request_id.is_some()) {
             let failure = Failure::explained(service, Reason::BadRequest, "Escreva pelo broker.");
             return Some(self.reply(now, replica, origin, Err(failure), None));

@@ -54,6 +54,7 @@ setup:
   - {ask: bot_addresses}
   - {ask: handle, with: {handle: equipe}}
   - {ask: hook, with: {name: alertas, new: segredo-$n}, keep: {hook: /token}}
+  - {ask: user_group, with: {id: &group scim-07070707070707070707070707070707, name: equipe}}
   - {ask: pin}
   - {ask: save}
   - {ask: lookup, keep: {thread_ts: /messages/0/timestamp as ts}}
@@ -376,6 +377,9 @@ samples:
   - {ask: usergroups.list}
   - {ask: usergroups.list, case: with counts, with: {include_count: true}, rounds: 1}
   - {ask: usergroups.users.list, with: {usergroup: equipe}, rounds: 1}
+  - ask: usergroups.users.update
+    before: [{ask: handle, by: $bot, with: {channel: oficina, handle: plantao}}]
+    with: {usergroup: plantao, users: $someone}
   - {ask: bots.info, with: {bot: robo}}
   - {ask: search.messages, with: {query: $common_word}}
   - {ask: assistant.threads.setStatus, with: {channel_id: $everybody, thread_ts: $thread_ts, status: pensa}}
@@ -393,6 +397,18 @@ samples:
   - {ask: POST /hooks/$hook, case: a change of an alert, with: {key: disco, state: firing, text: olá $n}}
   - {ask: report, skip: "only a webhook's address sends it"}
   - {ask: hook_settings, with: {id: $token_id}}
+  - {ask: profile_field, with: {field: title, value: Cargo $n}}
+  - {ask: user_group, with: {id: *group, name: equipe $n}}
+  - {ask: user_groups}
+  - ask: group_member
+    with: {channel: ~, group: *group}
+    undo: {ask: group_member, with: {channel: ~, group: *group, remove: true}}
+  - {ask: group_members, with: {channel: ~, group: *group}}
+  - {ask: tie, with: {source: sso, group: sre}, undo: {ask: tie, with: {source: sso, group: sre, remove: true}}}
+  - {ask: ties, with: {source: sso, group: sre}}
+  - {ask: sso_groups, by: gateway, with: {user: $someone, identity: $identity, groups: [grupo$n]}}
+  - {ask: declare, by: operator}
+  - {ask: inspect_team, by: operator}
   - {ask: GET /api/v1/files/$sent_file}
   - {ask: GET /api/v1/own_data, case: of a quiet person, by: $someone_session, rounds: 1}
   - {ask: POST /api/v1/messages, with: *everybody}
@@ -413,6 +429,7 @@ samples:
   - {ask: papo deactivate $newcomer, rounds: 1}
   - {ask: papo reactivate $newcomer, before: [{ask: deactivate, with: {user: $newcomer}}], rounds: 1}
   - {ask: papo doubles}
+  - {ask: papo apply, skip: its cost follows the file}
   - {ask: papo make-public sala$n --yes, before: [{ask: channel, with: {channel: sala$n, private: true}}]}
   - {ask: papo retention}
   - {ask: papo audit --limit 20}

@@ -87,5 +87,6 @@ mod snapshots;
 mod socket_mode;
 mod stalls;
 mod strangers;
+mod team_file;
 mod upgrade_story;
 mod whole_messages;

@@ -8,6 +8,8 @@ mod fetching;
 mod later_runs;
 mod links;
 mod mattermost;
+mod profiles;
 mod stand_in;
 mod teams;
 mod used_chat;
+mod user_groups;

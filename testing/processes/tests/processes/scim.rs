@@ -1,5 +1,8 @@
 //! SCIM as providers speak it. `testing/scim` checks the standard, and the page's story of single sign-on claims accounts.
 
+mod groups;
+mod profiles;
+
 use papo_kit::cluster::{ApiAnswer, Cluster, Gateway, PATIENCE};
 use papo_kit::until;
 use serde_json::{Value, json};
@@ -302,7 +305,9 @@ fn refusals_have_the_form_of_scim() {
         ("GET /Users?count=many", "", 400, Some("invalidValue")),
         ("GET /Users/%ff%00", "", 404, None),
         ("DELETE /Users", "", 405, None),
-        ("POST /Groups", "{}", 501, None),
+        ("POST /Bulk", "{}", 501, None),
+        ("POST /Groups", "{}", 400, Some("invalidValue")),
+        ("GET /Groups/7", "", 404, None),
     ] {
         assert_error(&company.send_as(&company.token, request, body), status, kind);
     }

@@ -248,3 +248,30 @@ fn a_file_tells_where_it_is_shared_until_it_is_deleted() {
     chat.done("files.delete", &named);
     assert_eq!(chat.slack(&chat.bot, "files.info", &named)["error"], "file_not_found");
 }
+
+#[test]
+fn a_rota_replaces_whom_it_has_put_behind_a_handle() {
+    let chat = Chat::start();
+    let [bia, _] = ["bia", "caio"].map(|user| chat.gateway.session(user));
+    chat.ask("join", &json!({ "channel": "ops" }));
+    chat.ask("handle", &json!({ "channel": "ops", "handle": "oncall" }));
+    let update = |users: Value| {
+        chat.slack(&chat.bot, "usergroups.users.update", &json!({ "usergroup": "oncall", "users": users }))
+    };
+    assert_eq!(update("bia".into())["error"], "permission_denied");
+    chat.ask("transfer", &json!({ "channel": "ops", "user": "deployer" }));
+    assert_eq!(update("bia,ana".into())["usergroup"]["users"], json!(["ana", "bia"]));
+    assert_eq!(update("caio,nobody".into())["error"], "invalid_users");
+    assert_eq!(
+        update(json!(["caio"]))["usergroup"]["users"],
+        json!(["ana", "caio"]),
+        "Ana had joined by herself"
+    );
+    assert_eq!(update("bia".into())["usergroup"]["users"], json!(["ana", "bia"]), "nobody is banned");
+    chat.gateway.call(&bia, "leave", &json!({ "channel": "ops" })).ok();
+    assert_eq!(update("bia".into())["usergroup"]["users"], json!(["ana", "bia"]), "it is her turn");
+    chat.gateway.call(&chat.bot, "remove", &json!({ "channel": "ops", "user": "caio" })).ok();
+    assert_eq!(update("caio".into())["error"], "invalid_users");
+    let kept = chat.slack(&chat.bot, "usergroups.users.list", &json!({ "usergroup": "oncall" }));
+    assert_eq!(kept["users"], json!(["ana", "bia"]), "the handle still calls somebody");
+}

@@ -7,7 +7,7 @@ use papo_protocol::clock::{WallTime, timestamp};
 use papo_protocol::log::NameKind;
 use papo_protocol::operation::Requester;
 use papo_protocol::wire::names;
-use papo_protocol::{ConversationName, Operation, Record};
+use papo_protocol::{ConversationName, GroupId, Operation, Record};
 use serde_json::{Value, json};
 
 use super::reference_log::ReferenceLog;
@@ -162,6 +162,16 @@ impl<'a> Author<'a> {
                 *keys = json!({"target": keys["target"], "rule": rule});
             }
             "any_hour" => *keys = json!({"channel": keys["channel"], "remove": keys["remove"]}),
+            "profile_field" => *keys = json!({"field": "title", "value": keys["text"]}),
+            "user_group" => {
+                *keys = json!({"id": GroupId::of_directory([7; 16]), "name": "sre", "remove": keys["remove"]})
+            }
+            "group_member" => {
+                *keys = json!({"channel": keys["channel"], "user": keys["user"], "remove": keys["remove"]})
+            }
+            "tie" => {
+                *keys = json!({"channel": keys["channel"], "source": "sso", "group": "sre", "remove": keys["remove"]})
+            }
             "allow_notify_anyway" => keys["allowed"] = keys["earlier"].clone(),
             "hook_settings" => *keys = json!({"id": keys["id"]}),
             "add_preview" => keys["address"] = "https://example.org/".into(),

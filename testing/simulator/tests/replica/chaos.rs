@@ -96,7 +96,7 @@ fn holds_among_busy_people(files: bool, wanted: &[Happening]) {
 fn holds_often(wanted: &[Happening], plan: impl Fn(u64) -> Plan) {
     let (seeds, mut coverage) = (seeds(6), Coverage::default());
     // Any new operation changes all that is drawn, so further seeds make up for unlucky ones.
-    for seed in 0..3 * seeds {
+    for seed in 0..5 * seeds {
         if seed >= seeds && (seeds < 6 || wanted.iter().all(|happening| coverage.of(*happening) >= 5)) {
             break;
         }

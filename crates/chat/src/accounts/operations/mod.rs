@@ -5,3 +5,4 @@ pub(crate) mod dismiss_notices;
 pub(crate) mod display_name;
 pub(crate) mod email;
 pub(crate) mod profile;
+pub(crate) mod profile_field;

@@ -6,7 +6,7 @@ use papo_protocol::operation::{Deactivate, DirectoryStatus, Reactivate, SetDirec
 
 use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
-use crate::{ChatState, accounts, administration, matching};
+use crate::{ChatState, accounts, administration, matching, user_groups};
 
 /// Whether the directory has said this last time too. Then nothing is written.
 ///
@@ -62,6 +62,7 @@ impl Rule for SetDirectoryStatus {
         }
         if self.state == DirectoryStatus::Deleted {
             accounts::unlist(chat, user);
+            user_groups::leave_directory_groups(chat, user);
             accounts::set_erased_traces(chat, user, context.index, self.traces.as_ref());
         }
         Ok(())

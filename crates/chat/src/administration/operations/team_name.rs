@@ -10,7 +10,7 @@ use crate::{ChatState, administration};
 
 impl Rule for SetTeamName {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        chat.accounts.require_admin(context)?;
+        context.require(chat.accounts.administers(context.author))?;
         administration::set_team_name(
             chat,
             self.name.as_ref().map(|name| ErasableText::new(context.index, name)),

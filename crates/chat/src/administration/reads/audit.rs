@@ -161,5 +161,6 @@ fn describe(
         place: details.place,
         export: details.export,
         email,
+        group: entry.payload.operation().and_then(|it| chat.user_groups.name_in(it)).map(str::to_owned),
     }
 }

@@ -1,6 +1,7 @@
 use papo_protocol::Refusal;
 use papo_protocol::query::{QueryReply, Team, TeamInfo};
 
+use crate::declarations::Declared;
 use crate::query::{Asker, Plan, QueryRule};
 
 impl QueryRule for Team {
@@ -11,6 +12,7 @@ impl QueryRule for Team {
             picture: chat.files.team_picture(),
             has_admin: chat.accounts.has_admin(),
             device_copies_off: chat.administration.are_device_copies_off(),
+            declared: chat.declarations.keys(Declared::Chat).cloned().unwrap_or_default(),
         }))))
     }
 }

@@ -21,7 +21,7 @@ impl Rule for CreateHook {
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        let channel = channels::require_writer(chat, context, &self.channel)?;
+        let channel = channels::require_writer_or_operator(chat, context, &self.channel)?;
         let is_new = chat.programs.tokens.is_new(&self.digest);
         context.require(is_new && programs::may_manage_hooks(chat, context.author, channel))?;
         let purpose = Purpose::Hook(channel);

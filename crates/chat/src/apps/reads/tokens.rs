@@ -1,8 +1,10 @@
 use papo_protocol::accounts::roles::OPERATOR;
 use papo_protocol::clock::timestamp;
+use papo_protocol::log::Index;
 use papo_protocol::query::{HookInfo, QueryReply, TokenInfo, TokenList, Tokens};
 use papo_protocol::{ConversationId, MailLanguage, Refusal};
 
+use crate::declarations::Declared;
 use crate::programs::hooks::Hook;
 use crate::programs::tokens::{Purpose, Token};
 use crate::query::{Asker, Plan, QueryRule};
@@ -25,10 +27,13 @@ impl QueryRule for Tokens {
             None => programs::managed_tokens(chat, user),
         };
         tokens.sort_by_key(|token| token.entry);
-        let bots = programs::managed_bots(chat, user).into_iter();
+        let bots = programs::managed_bots(chat, user);
+        let name = |bot: &Index| chat.accounts.user_names().display(*bot).to_owned();
+        let declared = bots.iter().filter(|bot| chat.declarations.keys(Declared::Bot(**bot)).is_some());
         Ok(Plan::Reply(QueryReply::Tokens(Box::new(TokenList {
             tokens: tokens.into_iter().map(|token| describe(chat, token)).collect(),
-            bots: bots.map(|bot| chat.accounts.user_names().display(bot).to_owned()).collect(),
+            bots: bots.iter().map(name).collect(),
+            declared_bots: declared.map(name).collect(),
             may_create_bot: programs::may_create_bot(chat, user),
         }))))
     }
@@ -43,7 +48,18 @@ fn describe(chat: &ChatState, token: &Token) -> TokenInfo {
     let (id, created) = (token.digest.id(), timestamp::format(token.created));
     let by = (token.author != OPERATOR).then(|| chat.accounts.user_names().display(token.author).to_owned());
     let settings = token.channel().map(|_| settings_of(chat, id));
-    TokenInfo { id, name, user, channel, created, by, bot: chat.accounts.is_bot(token.user), settings }
+    let declared = chat.declarations.keys(Declared::Token(id)).is_some();
+    TokenInfo {
+        id,
+        name,
+        user,
+        channel,
+        created,
+        by,
+        bot: chat.accounts.is_bot(token.user),
+        settings,
+        declared,
+    }
 }
 
 fn settings_of(chat: &ChatState, id: u64) -> HookInfo {

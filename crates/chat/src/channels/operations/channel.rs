@@ -1,3 +1,4 @@
+use papo_protocol::accounts::roles::OPERATOR;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::log::NameRef;
 use papo_protocol::operation::CreateChannel;
@@ -30,7 +31,11 @@ impl Rule for CreateChannel {
             chat.channels.settings_mut(channel).is_private = self.private;
         }
         if self.private {
-            channels::add_member(chat, context.author, channel);
+            if context.author == OPERATOR && chat.cluster.rules().lets_operators_manage_channels() {
+                chat.channels.settings_mut(channel).is_private = true;
+            } else {
+                channels::add_member(chat, context.author, channel);
+            }
             chat.channels.private_topics.change(ConversationId::Channel(channel), context.index);
         }
         Ok(())
@@ -44,6 +49,7 @@ impl Consequences for CreateChannel {
 
     fn audited_act(&self, context: Context<'_>) -> Option<Act> {
         let has_owner = context.entry.is_authenticated && context.entry.author != 0;
-        has_owner.then(|| Act { is_private: self.private, ..context.act(AuditAction::CreateChannel) })
+        (has_owner || self.private)
+            .then(|| Act { is_private: self.private, ..context.act(AuditAction::CreateChannel) })
     }
 }

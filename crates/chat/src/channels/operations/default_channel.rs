@@ -1,4 +1,5 @@
 use papo_protocol::Refusal;
+use papo_protocol::accounts::roles::OPERATOR;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::SetDefaultChannel;
 
@@ -9,7 +10,9 @@ use crate::{ChatState, channels};
 impl Rule for SetDefaultChannel {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let channel = channels::require_participant(chat, context, &self.channel)?;
-        let is_allowed = context.is_restored || channels::may_set_default(chat, context.author, channel);
+        let is_allowed = context.is_restored
+            || context.author == OPERATOR && !context.is_imported
+            || channels::may_set_default(chat, context.author, channel);
         if !is_allowed || !chat.channels.may_read(None, channel) {
             return Err(Refusal::Denied);
         }

@@ -1,4 +1,5 @@
 use papo_protocol::Refusal;
+use papo_protocol::accounts::roles::OPERATOR;
 use papo_protocol::log::{ErasableData, Name};
 use papo_protocol::operation::{OperationReply, SetSubject};
 
@@ -15,8 +16,10 @@ impl Rule for SetSubject {
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        let channel = channels::require_writer(chat, context, &self.channel)?;
-        channels::require_poster(chat, context, channel)?;
+        let channel = channels::require_writer_or_operator(chat, context, &self.channel)?;
+        if context.author != OPERATOR {
+            channels::require_poster(chat, context, channel)?;
+        }
         chat.channels.subject_changed_at.insert(channel, context.index);
         chat.channels.indexes.note_settings(channel);
         match &self.subject {

@@ -2,6 +2,7 @@ use papo_protocol::log::{Index, Name, NameKind};
 use papo_protocol::query::{About, Limit, QueryReply};
 use papo_protocol::{ChannelInfo, ConversationId, Refusal};
 
+use crate::declarations::Declared;
 use crate::name_search::part_of;
 use crate::query::{Asker, Plan, QueryRule};
 use crate::{ChatState, channels};
@@ -60,6 +61,7 @@ fn describe_channel(
         subject: chat.channels.subjects.get(&channel).map(|subject| subject.text.to_string()),
         owner: channels::owner_of(chat, channel).and_then(name),
         private: access.is_some_and(|access| access.is_private),
+        declared: chat.declarations.keys(Declared::Channel(channel)).cloned(),
         users: members.map(|member| chat.accounts.user_names().display(member).to_owned()).collect(),
         members: None,
         skipped: None,

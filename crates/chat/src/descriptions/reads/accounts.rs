@@ -65,6 +65,7 @@ pub(super) fn describe(chat: &ChatState, id: PersonId, user: Index) -> AccountIn
         attributes,
         email: chat.accounts.email(user).map(str::to_owned),
         display_name: chat.accounts.display_name(user).map(str::to_owned),
+        profile: chat.accounts.profile_fields.profile(user),
         active: matching::is_person_active(chat, user),
         unclaimed: chat.accounts.is_unused(user),
         admin: chat.accounts.is_admin(user),

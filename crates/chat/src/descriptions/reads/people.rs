@@ -1,14 +1,22 @@
-use papo_protocol::Refusal;
+use papo_protocol::accounts::roles::OPERATOR;
 use papo_protocol::clock::timestamp;
 use papo_protocol::log::Index;
 use papo_protocol::query::{People, PeoplePage, Person, QueryReply};
+use papo_protocol::{Profile, Refusal};
 
 use crate::accounts::bots::Bot;
 use crate::query::{Asker, Plan, QueryRule};
-use crate::{channels, preferences};
+use crate::{ChatState, channels, preferences};
 
 /// The most people in one reply.
 const PAGE: usize = 500;
+
+/// Whether the reader may know the title, the department and the telephone number of that user.
+pub(super) fn sees_profile(chat: &ChatState, reader: Index, user: Index) -> bool {
+    reader == user
+        || chat.accounts.administers(reader)
+        || !chat.channels.is_guest(reader) && !chat.accounts.is_removed(user)
+}
 
 pub(crate) fn person_seen_by(asker: &Asker<'_>, user: Index) -> Person {
     let (chat, knows_all) = (asker.chat, asker.user == Some(user) || asker.administrator().is_ok());
@@ -18,6 +26,11 @@ pub(crate) fn person_seen_by(asker: &Asker<'_>, user: Index) -> Person {
     Person {
         user: chat.accounts.names.display(user).to_owned(),
         display_name: chat.accounts.display_name(user).map(str::to_owned),
+        profile: if sees_profile(chat, asker.user.unwrap_or(OPERATOR), user) {
+            chat.accounts.profile_fields.profile(user)
+        } else {
+            Profile::new()
+        },
         avatar: chat.files.avatar(user),
         status: preferences::status(chat, user, asker.time),
         admin: chat.accounts.is_admin(user),

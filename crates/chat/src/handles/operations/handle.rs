@@ -1,4 +1,5 @@
 use papo_protocol::Refusal;
+use papo_protocol::accounts::roles::OPERATOR;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::log::{Index, NameKind, NameRef};
 use papo_protocol::operation::SetHandle;
@@ -10,7 +11,7 @@ use crate::views::Change;
 use crate::{ChatState, channels, invitations};
 
 /// Whether the word calls somebody by their display name or their first name. A handle would take those mentions.
-fn calls_a_person(chat: &ChatState, word: &NameRef) -> bool {
+pub(crate) fn calls_a_person(chat: &ChatState, word: &NameRef) -> bool {
     // A channel may repeat the handle that it has, and applying refuses every other name that is taken.
     word.name().is_some_and(|name| {
         !chat.accounts.is_taken(name)
@@ -25,7 +26,8 @@ impl Rule for SetHandle {
     fn check_texts(&self, chat: &ChatState, author: Index) -> Result<(), Refusal> {
         let channel = self.channel.name().and_then(|name| channels::id_of(chat, NameKind::Channel, name));
         // Others must not learn who is invited.
-        let is_allowed = channel.is_some_and(|channel| channels::may_moderate(chat, author, channel));
+        let is_allowed = channel
+            .is_some_and(|channel| author == OPERATOR || channels::may_moderate(chat, author, channel));
         let is_wanted = self
             .handle
             .as_ref()
@@ -34,7 +36,7 @@ impl Rule for SetHandle {
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        let channel = channels::require_moderator(chat, context, &self.channel)?;
+        let channel = channels::require_manager(chat, context, &self.channel)?;
         context.require(true)?;
         let present = chat.handles.handle_of(channel);
         let Some(name) = &self.handle else {

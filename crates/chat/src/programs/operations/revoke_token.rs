@@ -16,7 +16,11 @@ impl Rule for RevokeToken {
             .is_some_and(|token| may_revoke_any || programs::may_manage_token(chat, context.author, token))
         {
             // A backup lacks the tokens that had ended.
-            return if context.is_restored { Ok(()) } else { Err(Refusal::NoSuchToken) };
+            if !context.is_restored {
+                return Err(Refusal::NoSuchToken);
+            }
+            programs::note_ended_token(chat, self.id);
+            return Ok(());
         }
         programs::revoke_tokens(chat, [self.id].into());
         accounts::note_person(chat, context.author);

@@ -13,6 +13,7 @@ impl Rule for CreateToken {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         // It had ended when the backup was made. A text that was erased in this log has its hash.
         if context.is_restored && self.name == Text::Erased([0; 16]) {
+            programs::note_ended_token(chat, self.digest.id());
             return Ok(());
         }
         let user = self.bot.as_ref().map_or(context.author, |bot| bot.id(context.index));

@@ -32,7 +32,9 @@ fn every_operation_that_erases_something_says_so() {
     // Only its uploader could read an unsent file, and a renewed subscription leads to the same browser.
     let harmless = ["cancel_upload", "subscribe"];
     // These replace hashes and refused logins, which nobody has asked to erase, and the next login replaces them again.
-    let upkeep = ["keep_traces", "login_refused", "sso_claims", "sso_login"];
+    let upkeep = ["keep_traces", "login_refused", "sso_claims", "sso_groups", "sso_login"];
+    // A renamed group loses its former name, and its source says the name again.
+    silent.remove("user_group");
     // These end interactions and modals, and a restore ends all of those itself.
     for service in ["acknowledge", "answer", "interact", "show_view", "expire_interactions", "skip_backlog"] {
         silent.remove(service);

@@ -103,6 +103,19 @@ fn a_public_channel_passes_to_a_member_only_while_there_is_no_administrator() {
 }
 
 #[test]
+fn a_former_administrator_who_is_banned_from_a_channel_does_not_inherit_it() {
+    let mut chat = team();
+    chat.must("ana", "remove", json!({"channel": "geral", "user": "bia"}));
+    chat.invite("bia", true);
+    forget(&mut chat, "ana");
+    for user in ["bia", "caio"] {
+        chat.must(user, "join", json!({"channel": "geral"}));
+    }
+    operate(&mut chat, "role", json!({"user": "bia", "admin": false})).expect("an operator may");
+    assert_eq!(owner(&mut chat, "caio", "geral"), "caio");
+}
+
+#[test]
 fn an_abandoned_channel_that_is_made_public_passes_on_like_any_public_channel() {
     let mut chat = team();
     forget(&mut chat, "ana");

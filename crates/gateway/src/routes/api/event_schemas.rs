@@ -123,7 +123,7 @@ mod tests {
         let keys = json!({
             "channel": "c", "dst": "d", "user": "u", "message": "m", "title": "t", "emoji": "x", "target": 1, "thread": 1, "days": 1,
             "reply_to": 1, "mentions": ["u"], "mentions_all": true, "color": "#000000", "bot": true, "expired": true,
-            "also_to_channel": true, "file": "0123456789abcdef", "files": ["0123456789abcdef"],
+            "also_to_channel": true, "file": "0123456789abcdef", "files": ["0123456789abcdef"], "source": "sso", "group": "g",
         });
         let mut schemas: Map<_, _> =
             schema::records().map(|(service, it)| (service.to_owned(), it)).collect();

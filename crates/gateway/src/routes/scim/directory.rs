@@ -24,7 +24,7 @@ use crate::routes::refused::Refused;
 use crate::routes::{Web, naming};
 
 pub(super) struct Directory<'a> {
-    web: &'a Web,
+    pub(super) web: &'a Web,
     bearer: &'a str,
 }
 
@@ -269,16 +269,16 @@ impl<'a> Directory<'a> {
         Ok(result)
     }
 
-    async fn first(&self, query: Accounts) -> Result<Option<AccountInfo>, Error> {
+    pub(super) async fn first(&self, query: Accounts) -> Result<Option<AccountInfo>, Error> {
         Ok(self.read(Accounts { limit: Limit::new(1), ..query }).await?.accounts.pop())
     }
 
-    async fn send(&self, request: Request) -> Result<Answer, Error> {
+    pub(super) async fn send(&self, request: Request) -> Result<Answer, Error> {
         let request = Request { session: Some(self.bearer.to_owned()), ..request };
         Ok(succeeded(self.web.people.call(request).await)?.answer?)
     }
 }
 
-fn failure(reason: impl Into<Reason>) -> Error {
+pub(super) fn failure(reason: impl Into<Reason>) -> Error {
     Failure::new(None, reason.into()).into()
 }

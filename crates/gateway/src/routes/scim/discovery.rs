@@ -3,8 +3,8 @@
 use papo_client::query::PAGE_ITEMS;
 use serde_json::{Value, json};
 
-use super::list;
-use super::user::{NAME_PARTS, SCHEMA};
+use super::user::{ENTERPRISE, NAME_PARTS, SCHEMA};
+use super::{group, list};
 
 /// Returns the document at a path, which is in lower case.
 pub(super) fn document(path: &[&str], base: &str) -> Option<Value> {
@@ -13,22 +13,34 @@ pub(super) fn document(path: &[&str], base: &str) -> Option<Value> {
         document["meta"] = json!({ "resourceType": kind, "location": format!("{base}/{place}") });
         document
     };
-    let only = match path {
+    let (kind, all) = match path {
         ["serviceproviderconfig"] => {
             return Some(describe(config(), "ServiceProviderConfig", "ServiceProviderConfig"));
         }
-        ["resourcetypes", ..] => {
-            let user = json!({ "id": "User", "name": "User", "endpoint": "/Users", "schema": SCHEMA });
-            describe(user, "ResourceType", "ResourceTypes/User")
-        }
-        ["schemas", ..] => describe(schema(), "Schema", &format!("Schemas/{SCHEMA}")),
+        ["resourcetypes", ..] => ("ResourceType", resource_types()),
+        ["schemas", ..] => ("Schema", vec![user_schema(), enterprise_schema(), group_schema()]),
         _ => return None,
     };
+    let mut all = all.into_iter().map(|document| {
+        let place = format!("{kind}s/{}", document["id"].as_str().unwrap_or_default());
+        describe(document, kind, &place)
+    });
     match path {
-        [_] => Some(list(&[only], 0, 1)),
-        [_, id] if only["id"].as_str()?.eq_ignore_ascii_case(id) => Some(only),
+        [_] => {
+            let all: Vec<_> = all.collect();
+            Some(list(&all, 0, all.len()))
+        }
+        [_, id] => all.find(|document| document["id"].as_str().is_some_and(|it| it.eq_ignore_ascii_case(id))),
         _ => None,
     }
+}
+
+fn resource_types() -> Vec<Value> {
+    let extensions = json!([{ "schema": ENTERPRISE, "required": false }]);
+    vec![
+        json!({ "id": "User", "name": "User", "endpoint": "/Users", "schema": SCHEMA, "schemaExtensions": extensions }),
+        json!({ "id": "Group", "name": "Group", "endpoint": "/Groups", "schema": group::SCHEMA }),
+    ]
 }
 
 fn config() -> Value {
@@ -45,18 +57,40 @@ fn config() -> Value {
     })
 }
 
-fn schema() -> Value {
-    let text = |name| attribute(name, "string", json!({}));
-    let email = [text("value"), text("type"), attribute("primary", "boolean", json!({}))];
+fn user_schema() -> Value {
+    let item = [text("value"), text("type"), attribute("primary", "boolean", json!({}))];
     let attributes = [
         attribute("userName", "string", json!({ "required": true, "uniqueness": "server" })),
         attribute("name", "complex", json!({ "subAttributes": NAME_PARTS.map(text) })),
         text("displayName"),
-        attribute("emails", "complex", json!({ "multiValued": true, "subAttributes": email })),
+        attribute("emails", "complex", json!({ "multiValued": true, "subAttributes": item })),
+        text("title"),
+        attribute("phoneNumbers", "complex", json!({ "multiValued": true, "subAttributes": item })),
         // An account is always either active or not, so this cannot be removed. Requests may still leave it out.
         attribute("active", "boolean", json!({ "required": true })),
     ];
     json!({ "id": SCHEMA, "name": "User", "description": "A person's account", "attributes": attributes })
+}
+
+fn enterprise_schema() -> Value {
+    let attributes = [text("department")];
+    json!({ "id": ENTERPRISE, "name": "EnterpriseUser", "description": "Where a person works", "attributes": attributes })
+}
+
+fn group_schema() -> Value {
+    let member = [
+        attribute("value", "string", json!({ "mutability": "immutable" })),
+        attribute("$ref", "reference", json!({ "mutability": "immutable", "referenceTypes": ["User"] })),
+    ];
+    let attributes = [
+        attribute("displayName", "string", json!({ "required": true, "uniqueness": "server" })),
+        attribute("members", "complex", json!({ "multiValued": true, "subAttributes": member })),
+    ];
+    json!({ "id": group::SCHEMA, "name": "Group", "description": "People who fill channels", "attributes": attributes })
+}
+
+fn text(name: &str) -> Value {
+    attribute(name, "string", json!({}))
 }
 
 /// Adds the usual properties to those that `attribute` has.

@@ -5,11 +5,22 @@ use serde_json::Value;
 
 use super::error::Error;
 use super::filter::{Conditions, Path, plain};
-use super::user::{NAME_PARTS, User, WORK};
+use super::patch::{self, Op, Step};
+use super::user::{ENTERPRISE, NAME_PARTS, User, WORK};
 use super::{items, member};
 
 /// The attributes that are kept, in lower case.
-const KEPT: [&str; 6] = ["username", "externalid", "displayname", "active", "name", "emails"];
+const KEPT: [&str; 9] = [
+    "username",
+    "externalid",
+    "displayname",
+    "active",
+    "name",
+    "emails",
+    "title",
+    "phonenumbers",
+    "enterprise",
+];
 
 /// A user after a request. Reading goes on after a mistake, because a deactivation may follow.
 #[derive(Debug, Default)]
@@ -27,24 +38,11 @@ impl Edit {
 
     pub(super) fn patch(user: User, body: &Value) -> Self {
         let mut edit = Self::from(user);
-        let operations = items(member(body, "Operations"));
-        if operations.is_empty() {
-            edit.note(Error::value("Operations"));
-        }
-        for operation in operations {
-            let (path, value) =
-                (member(operation, "path").as_str().unwrap_or_default(), member(operation, "value"));
-            match member(operation, "op").as_str().unwrap_or_default().to_ascii_lowercase().as_str() {
-                "remove" if path.is_empty() => {
-                    edit.note(Error::bad("noTarget", "`remove` needs a `path`.", "`remove` pede um `path`."));
-                }
-                "remove" => edit.set(path, &Value::Null, false),
-                op @ ("add" | "replace") => edit.set(path, value, op == "add"),
-                _ => edit.note(Error::bad(
-                    "invalidSyntax",
-                    "`op` must be add, replace or remove.",
-                    "`op` deve ser add, replace ou remove.",
-                )),
+        for step in patch::steps(body) {
+            match step {
+                Ok(Step { op: Op::Remove, path, .. }) => edit.set(path, &Value::Null, false),
+                Ok(Step { op, path, value }) => edit.set(path, value, op == Op::Add),
+                Err(mistake) => edit.note(mistake),
             }
         }
         edit
@@ -87,14 +85,7 @@ impl From<User> for Edit {
 
 impl User {
     fn set(&mut self, path: &str, value: &Value, adds: bool) -> Result<(), Error> {
-        let Path { name, conditions } = Path::parse(path).ok_or_else(|| {
-            let english = "A path is not valid. Its filter can have only `eq` and `and`.";
-            Error::bad(
-                "invalidPath",
-                english,
-                "Um caminho não é válido. O filtro dele só pode ter `eq` e `and`.",
-            )
-        })?;
+        let Path { name, conditions } = Path::parse(path).ok_or_else(Error::path)?;
         match name.split_once('.').unwrap_or((&name, "")) {
             ("username", "") => self.login = text("userName", value)?,
             ("externalid", "") => self.external_id = text("externalId", value)?,
@@ -109,6 +100,18 @@ impl User {
             ("name", part) => self.set_name(part, value)?,
             ("emails", "") if conditions.is_empty() => self.choose_email(items(value), adds)?,
             ("emails", part) => self.change_email(&conditions, part, value)?,
+            ("title", "") => self.attributes.title = text("title", value)?,
+            ("phonenumbers", part) => self.attributes.phones.set(&conditions, part, value, adds)?,
+            ("enterprise", "department") => self.attributes.department = text("department", value)?,
+            ("enterprise", "") if value.is_null() => self.attributes.department = None,
+            ("enterprise", "") => {
+                let parts = value.as_object().ok_or_else(|| Error::value(ENTERPRISE))?;
+                if let Some((_, department)) =
+                    parts.iter().find(|(key, _)| key.eq_ignore_ascii_case("department"))
+                {
+                    self.attributes.department = text("department", department)?;
+                }
+            }
             _ => {}
         }
         Ok(())
@@ -177,7 +180,7 @@ fn is_same(one: &Value, other: &Value) -> bool {
 }
 
 /// Authentik sends empty texts for what it does not know.
-fn text(attribute: &str, value: &Value) -> Result<Option<String>, Error> {
+pub(super) fn text(attribute: &str, value: &Value) -> Result<Option<String>, Error> {
     match value {
         Value::Null => Ok(None),
         Value::String(text) => Ok((!text.trim().is_empty()).then(|| text.clone())),
@@ -186,7 +189,7 @@ fn text(attribute: &str, value: &Value) -> Result<Option<String>, Error> {
 }
 
 /// Entra sends `"True"` and `"False"`.
-fn boolean(attribute: &str, value: &Value) -> Result<Option<bool>, Error> {
+pub(super) fn boolean(attribute: &str, value: &Value) -> Result<Option<bool>, Error> {
     match [true, false].into_iter().find(|it| is_same(value, &(*it).into())) {
         None if !value.is_null() => Err(Error::value(attribute)),
         found => Ok(found),
@@ -201,7 +204,7 @@ mod tests {
 
     use super::*;
 
-    const PATH: &str = r#"(|userName|name|emails|x)(|\[(type|value|primary) (eq|co) ("work"|true|\[\])\]|\[)(|\.value|\.type|\.givenName|\PC)"#;
+    const PATH: &str = r#"(|userName|name|emails|phoneNumbers|title|x)(|\[(type|value|primary) (eq|co) ("work"|true|\[\])\]|\[)(|\.value|\.type|\.givenName|\PC)"#;
     const VALUE: &str = r#"null|7|"a"|""|\[\]|\[7\]|\[\{"value":("a"|\{\})\}\]|\{"(|name|emails|value|primary)":(null|"a"|\{\})\}"#;
 
     proptest! {

@@ -37,18 +37,24 @@ impl Error {
     }
 
     pub(super) fn no_such_path() -> Self {
-        let english = "There is nothing at this address. People are at /scim/v2/Users.";
+        let english =
+            "There is nothing at this address. People are at /scim/v2/Users, and groups at /scim/v2/Groups.";
         Refused::new(
             Reason::UnknownService,
             english,
-            "Não há nada neste endereço. As pessoas estão em /scim/v2/Users.",
+            "Não há nada neste endereço. As pessoas estão em /scim/v2/Users, e os grupos em /scim/v2/Groups.",
         )
         .into()
     }
 
-    pub(super) fn only_users() -> Self {
-        let english = "Papo provisions only users, one at a time. Turn off groups at the provider.";
-        let portuguese = "O Papo só provisiona usuários, um de cada vez. Desligue os grupos no provedor.";
+    pub(super) fn path() -> Self {
+        let english = "A path is not valid. Its filter can have only `eq` and `and`.";
+        Self::bad("invalidPath", english, "Um caminho não é válido. O filtro dele só pode ter `eq` e `and`.")
+    }
+
+    pub(super) fn unsupported() -> Self {
+        let english = "Papo has neither /Bulk nor /Me. Send one request for each user or group.";
+        let portuguese = "O Papo não tem /Bulk nem /Me. Envie um pedido para cada usuário ou grupo.";
         Refused::new(Reason::UnknownService, english, portuguese)
             .with_status(StatusCode::NOT_IMPLEMENTED)
             .into()
@@ -118,7 +124,9 @@ impl<T: Into<Refused>> From<T> for Error {
     fn from(refused: T) -> Self {
         let refused = Box::new(refused.into());
         let kind = match refused.failure.reason {
-            Reason::Refused(Refusal::UserExists | Refusal::UserNameTaken) => Some("uniqueness"),
+            Reason::Refused(Refusal::UserExists | Refusal::UserNameTaken | Refusal::GroupExists) => {
+                Some("uniqueness")
+            }
             _ => (refused.status == StatusCode::BAD_REQUEST).then_some("invalidValue"),
         };
         Self { refused, kind }

@@ -4,7 +4,8 @@
 
 use serde_json::{Deserializer, Value};
 
-use super::user::SCHEMA;
+use super::group;
+use super::user::{ENTERPRISE, SCHEMA};
 
 /// Attributes in lower case, each with the value that it must have.
 pub(super) type Conditions = Vec<(String, Value)>;
@@ -29,9 +30,12 @@ pub(super) fn parse(mut text: &str) -> Option<Conditions> {
     conditions(&mut text, true).filter(|_| text.trim().is_empty())
 }
 
-/// Returns an attribute's name in lower case, and without the schema that may precede it.
+/// Returns an attribute's name in lower case, and without the schema that may precede it. The extension becomes `enterprise`.
 pub(super) fn plain(mut name: &str) -> String {
-    if skip(&mut name, SCHEMA) {
+    if skip(&mut name, ENTERPRISE) {
+        return format!("enterprise{}", name.trim().replacen(':', ".", 1).to_ascii_lowercase());
+    }
+    if skip(&mut name, SCHEMA) || skip(&mut name, group::SCHEMA) {
         skip(&mut name, ":");
     }
     name.trim().to_ascii_lowercase()

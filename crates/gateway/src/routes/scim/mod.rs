@@ -1,4 +1,4 @@
-//! SCIM 2.0 for users (RFC 7643 and 7644), through which a company's directory creates and deactivates accounts.
+//! SCIM 2.0 (RFC 7643 and 7644), through which a company's directory creates and deactivates accounts, and keeps groups.
 //!
 //! A request edits a [`user::User`], and [`directory`] writes the difference to the chat with the request's own bearer. So the servidores
 //! decide what is allowed. Paths and queries name people, and are never logged.
@@ -8,11 +8,16 @@ mod discovery;
 mod edit;
 mod error;
 mod filter;
+mod group;
+mod groups;
+mod patch;
+mod phones;
 mod plan;
 mod search;
 mod user;
 
 use axum::Extension;
+use axum::body::Bytes;
 use axum::extract::{Request, State};
 use axum::http::StatusCode;
 use axum::http::header::{CONTENT_TYPE, LOCATION};
@@ -26,6 +31,7 @@ use serde_json::{Value, json};
 use self::directory::Directory;
 use self::edit::Edit;
 use self::error::Error;
+use self::groups::Groups;
 use self::search::Search;
 use self::user::User;
 use super::language::Language;
@@ -38,6 +44,8 @@ use crate::memory::Lease;
 /// The beginning of every path here.
 pub(super) const PATH: &str = "/scim/";
 pub(super) const ROUTE: &str = "/scim/{*rest}";
+/// The longest body for a group. Okta sends all members at once, in about 100 bytes each.
+const GROUP_BYTES: usize = 1024 * 1024;
 
 pub(super) async fn serve(
     State(web): State<Web>,
@@ -45,7 +53,9 @@ pub(super) async fn serve(
     request: Request,
 ) -> Response {
     let (head, body) = request.into_parts();
-    let answer = match body::read(body, REQUEST_BYTES, Lease::of(&head.extensions)).await {
+    let is_group = head.uri.path().split('/').any(|segment| segment.eq_ignore_ascii_case("groups"));
+    let most = if is_group { GROUP_BYTES } else { REQUEST_BYTES };
+    let answer = match body::read(body, most, Lease::of(&head.extensions)).await {
         Ok(body) => route(&web, visitor, &head, &body).await,
         Err(unread) => Err(unread.into()),
     };
@@ -57,7 +67,7 @@ pub(super) fn refuse(refused: Refused, language: Language) -> Response {
     Error::from(refused).respond(language)
 }
 
-async fn route(web: &Web, visitor: Visitor, head: &Parts, body: &[u8]) -> Result<Response, Error> {
+async fn route(web: &Web, visitor: Visitor, head: &Parts, body: &Bytes) -> Result<Response, Error> {
     let bearer = credentials::bearer(&head.headers)?;
     web.limits.admit_call(visitor.home, bearer)?;
     let directory = Directory::open(web, bearer).await?;
@@ -95,9 +105,11 @@ async fn route(web: &Web, visitor: Visitor, head: &Parts, body: &[u8]) -> Result
         }
         (_, ["users"]) => return Err(Refused::method("GET, POST").into()),
         (_, ["users", _]) => return Err(Refused::method("GET, PUT, PATCH, DELETE").into()),
-        // Okta asks for groups when it tests a connection, although none are announced.
-        ("GET", ["groups"]) => list(&[], 0, 0),
-        ("POST", ["groups" | "bulk"]) | (_, ["me"]) => return Err(Error::only_users()),
+        (method, ["groups", path @ ..]) => {
+            let groups = Groups { directory: &directory, base: &base };
+            return Box::pin(groups.serve(method, path, &search, body.clone())).await;
+        }
+        ("POST", ["bulk"]) | (_, ["me"]) => return Err(Error::unsupported()),
         (method, _) => match discovery::document(segments, &base).ok_or_else(Error::no_such_path)? {
             document if method == "GET" => document,
             _ => return Err(Refused::method("GET").into()),

@@ -1,8 +1,9 @@
 //! The writes that give an account a user's attributes. A value that the directory only repeats replaces nothing.
 
 use papo_client::Operation;
-use papo_client::operation::{SetDirectoryEntry, SetDisplayName, SetEmail};
+use papo_client::operation::{SetDirectoryEntry, SetDisplayName, SetEmail, SetProfileField};
 use papo_client::query::AccountInfo;
+use papo_protocol::ProfileField;
 use papo_protocol::log::Text;
 use papo_protocol::wire::request::{Body, Request};
 use serde_json::json;
@@ -49,6 +50,15 @@ impl Plan {
                 display_name: text(shown.as_deref()),
                 display_key: None,
             })?);
+        }
+        for &field in ProfileField::ALL {
+            let (value, present) = (user.field(field), account.profile.get(&field));
+            // A new account has its entry before it has a profile.
+            let is_news = value != old.field(field) || account.unclaimed && present.is_none();
+            if is_news && value.as_ref() != present {
+                let (user, value) = (Some(account.user.as_str().into()), text(value.as_deref()));
+                writes.push(write(SetProfileField { user, field, value })?);
+            }
         }
         // The entry comes last, because a retry takes what it holds as done.
         if (&user.login, &user.external_id, json!(user.attributes))

@@ -1,6 +1,7 @@
-//! Which people a request asks for, and which of their attributes.
+//! Which people or groups a request asks for, and which of their attributes.
 
-use papo_client::query::{Accounts, Limit, PAGE_ITEMS};
+use papo_client::query::{Accounts, Limit, ListUserGroups, PAGE_ITEMS};
+use papo_protocol::GroupSource;
 use serde_json::Value;
 use url::form_urlencoded;
 
@@ -17,6 +18,16 @@ pub(super) struct Search {
     count: String,
     attributes: Vec<String>,
     excluded: Vec<String>,
+}
+
+/// What a request for `/Groups` asks.
+pub(super) struct GroupSearch {
+    /// `None` if no group can fit.
+    pub(super) query: Option<ListUserGroups>,
+    /// The id of somebody whom the group must have.
+    pub(super) member: Option<String>,
+    pub(super) offset: usize,
+    pub(super) count: usize,
 }
 
 impl Search {
@@ -45,8 +56,8 @@ impl Search {
         }
     }
 
-    /// Returns the query, and how many of its accounts are wanted. That may be none, to learn only the total.
-    pub(super) fn query(&self) -> Result<(Accounts, usize), Error> {
+    /// Returns how many results to skip, and how many are wanted. That may be none, to learn only the total.
+    fn page(&self) -> Result<(usize, usize), Error> {
         let number = |name, text: &str, default| match text.parse::<i64>() {
             Ok(number) => Ok(usize::try_from(number).unwrap_or(0)),
             Err(_) if text.is_empty() => Ok(default),
@@ -54,6 +65,12 @@ impl Search {
         };
         let (start, count) =
             (number("startIndex", &self.start, 1)?, number("count", &self.count, PAGE_ITEMS)?);
+        Ok((start.saturating_sub(1), count))
+    }
+
+    /// Returns the query, and how many of its accounts are wanted.
+    pub(super) fn query(&self) -> Result<(Accounts, usize), Error> {
+        let (offset, count) = self.page()?;
         let filtered = self.filtered().ok_or_else(|| {
             Error::bad(
                 "invalidFilter",
@@ -61,13 +78,56 @@ impl Search {
                 "Um filtro pode comparar userName, externalId, emails.value e id, uma vez cada, com `eq` e um texto entre aspas, unidos por `and`.",
             )
         })?;
-        Ok((Accounts { offset: start.saturating_sub(1), limit: Limit::new(count), ..filtered }, count))
+        Ok((Accounts { offset, limit: Limit::new(count), ..filtered }, count))
+    }
+
+    pub(super) fn groups(&self) -> Result<GroupSearch, Error> {
+        let (offset, count) = self.page()?;
+        let [id, name, external_id, member] = self.filtered_groups().ok_or_else(|| {
+            Error::bad(
+                "invalidFilter",
+                "A filter can compare displayName, externalId and id, and beside an id also members, each once, with `eq` and a quoted text, joined by `and`.",
+                "Um filtro pode comparar displayName, externalId e id, e junto a um id também members, uma vez cada, com `eq` e um texto entre aspas, unidos por `and`.",
+            )
+        })?;
+        // No group has an id of another form.
+        let query = id.map(|id| id.parse()).transpose().ok().map(|id| ListUserGroups {
+            source: Some(GroupSource::Scim),
+            query: String::new(),
+            id,
+            name,
+            external_id,
+            offset,
+            limit: Limit::new(count),
+        });
+        Ok(GroupSearch { query, member, offset, count })
+    }
+
+    fn conditions(&self) -> Option<filter::Conditions> {
+        if self.filter.is_empty() { Some(Vec::new()) } else { filter::parse(&self.filter) }
+    }
+
+    /// The id, the name, the external id and the member.
+    fn filtered_groups(&self) -> Option<[Option<String>; 4]> {
+        let [mut id, mut name, mut external_id, mut member] = Default::default();
+        for (attribute, value) in self.conditions()? {
+            let field: &mut Option<_> = match attribute.as_str() {
+                "id" => &mut id,
+                "displayname" => &mut name,
+                "externalid" => &mut external_id,
+                "members" | "members.value" => &mut member,
+                _ => return None,
+            };
+            if field.replace(value.as_str()?.to_owned()).is_some() {
+                return None;
+            }
+        }
+        (member.is_none() || id.is_some()).then_some([id, name, external_id, member])
     }
 
     fn filtered(&self) -> Option<Accounts> {
         let (mut query, mut needs_email) = (Accounts::default(), false);
-        let conditions = if self.filter.is_empty() { Vec::new() } else { filter::parse(&self.filter)? };
-        for (name, value) in conditions {
+        for (name, value) in self.conditions()? {
             let field = match name.as_str() {
                 "id" => &mut query.id,
                 "username" => &mut query.user_name,
@@ -87,6 +147,16 @@ impl Search {
         (!needs_email || query.email.is_some()).then_some(query)
     }
 
+    /// Whether the request names the attributes that it wants.
+    pub(super) const fn names_attributes(&self) -> bool {
+        !self.attributes.is_empty()
+    }
+
+    pub(super) fn wants_members(&self) -> bool {
+        let is_named = self.attributes.iter().any(|name| name.split('.').next() == Some("members"));
+        (is_named || self.attributes.is_empty()) && !self.excluded.iter().any(|name| name == "members")
+    }
+
     /// Leaves the attributes that are wanted, and have a value.
     pub(super) fn select(&self, mut resource: Value) -> Value {
         self.retain("", &mut resource);
@@ -101,7 +171,7 @@ impl Search {
             Value::Null => false,
             Value::Object(parts) => {
                 parts.retain(|key, part| {
-                    self.retain(filter::plain(&format!("{path}.{key}")).trim_start_matches('.'), part)
+                    self.retain(format!("{path}.{}", filter::plain(key)).trim_start_matches('.'), part)
                 });
                 !parts.is_empty()
             }

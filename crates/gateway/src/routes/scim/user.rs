@@ -3,13 +3,16 @@
 use std::collections::BTreeMap;
 
 use papo_client::query::AccountInfo;
-use papo_protocol::Trace;
+use papo_protocol::{ProfileField, Trace};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
+use super::phones::Phones;
 use crate::routes::naming;
 
 pub(super) const SCHEMA: &str = "urn:ietf:params:scim:schemas:core:2.0:User";
+/// The extension that has the department.
+pub(super) const ENTERPRISE: &str = "urn:ietf:params:scim:schemas:extension:enterprise:2.0:User";
 pub(super) const NAME_PARTS: [&str; 6] =
     ["formatted", "givenName", "middleName", "familyName", "honorificPrefix", "honorificSuffix"];
 /// The type of an address that has none. Entra looks only for this one.
@@ -38,6 +41,12 @@ pub(super) struct Attributes {
     /// A hash of the address that the directory has sent last.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) email_trace: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) title: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) department: Option<String>,
+    #[serde(skip_serializing_if = "Phones::is_empty")]
+    pub(super) phones: Phones,
 }
 
 impl User {
@@ -61,6 +70,15 @@ impl User {
         texts.into_iter().find_map(naming::display_name).map(|name| name.display)
     }
 
+    /// The value for a field of the chat's profile.
+    pub(super) fn field(&self, field: ProfileField) -> Option<String> {
+        ProfileField::shorten(match field {
+            ProfileField::Title => self.attributes.title.as_deref(),
+            ProfileField::Department => self.attributes.department.as_deref(),
+            ProfileField::Phone => self.attributes.phones.main(),
+        }?)
+    }
+
     pub(super) fn note_email(&mut self) {
         self.attributes.email_trace = Some(Trace::Address.of(self.email.as_deref().unwrap_or_default()));
     }
@@ -76,14 +94,19 @@ impl User {
 /// Returns every attribute, including those without a value.
 pub(super) fn resource(account: &AccountInfo, base: &str) -> Value {
     let user = User::of(account);
+    let extension = user.attributes.department.as_ref().map(|_| ENTERPRISE);
+    let schemas: Vec<_> = [SCHEMA].into_iter().chain(extension).collect();
     json!({
-        "schemas": [SCHEMA],
+        "schemas": schemas,
         "id": account.id,
         "userName": user.login,
         "externalId": user.external_id,
         "displayName": user.attributes.display_name,
         "name": user.attributes.name,
         "emails": [user.email_item()],
+        "title": user.attributes.title,
+        "phoneNumbers": user.attributes.phones,
+        ENTERPRISE: { "department": user.attributes.department },
         "active": account.active,
         "meta": { "resourceType": "User", "created": account.created, "location": location(account, base) },
     })

@@ -173,6 +173,8 @@ enum Method {
     ListHandles,
     #[strum(serialize = "usergroups.users.list")]
     ListHandleMembers,
+    #[strum(serialize = "usergroups.users.update")]
+    SetHandleMembers,
     #[strum(serialize = "pins.add")]
     Pin,
     #[strum(serialize = "pins.remove")]
@@ -293,6 +295,7 @@ async fn answer(web: &Web, visitor: Visitor, head: &Parts, name: &str, body: Bod
         Method::SetPresence => users::set_presence(&call).await,
         Method::ListHandles => usergroups::list(&call).await,
         Method::ListHandleMembers => usergroups::users(&call).await,
+        Method::SetHandleMembers => Box::pin(usergroups::update(&call)).await,
         Method::Pin => items::pin(&call, false).await,
         Method::Unpin => items::pin(&call, true).await,
         Method::ListPins => items::pins(&call).await,

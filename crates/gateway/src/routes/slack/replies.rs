@@ -67,6 +67,7 @@ reads! {
     FindIds => FoundIds,
     LeaseSocket => SocketLease,
     ListApps => AppList,
+    ListGroupMembers => GroupMemberPage,
     ListHandles => HandleList,
     ListScheduled => ScheduledPage,
     ListViews => ViewList,

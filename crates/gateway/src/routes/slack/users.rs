@@ -2,6 +2,7 @@
 
 use jiff::tz::TimeZone;
 use papo_client::query::{Describe, ListApps, People, Person, PersonDescription, Presence, Team};
+use papo_protocol::ProfileField;
 use papo_protocol::log::{Name, NameKind};
 use serde_json::{Value, json};
 
@@ -210,6 +211,7 @@ fn profile_of(person: &Person, names: &Names, root: &str) -> Value {
     let shown_as = person.display_name.as_deref().unwrap_or(&person.user);
     let (first_name, last_name) = shown_as.split_once(' ').unwrap_or((shown_as, ""));
     let (status_emoji, status_text) = split_status(person.status.as_ref().map_or("", |status| &status.text));
+    let field = |field| person.profile.get(&field).map_or("", String::as_str);
     let mut profile = json!({
         "real_name": shown_as,
         "real_name_normalized": shown_as,
@@ -217,8 +219,8 @@ fn profile_of(person: &Person, names: &Names, root: &str) -> Value {
         "display_name_normalized": person.user,
         "first_name": first_name,
         "last_name": last_name,
-        "title": "",
-        "phone": "",
+        "title": field(ProfileField::Title),
+        "phone": field(ProfileField::Phone),
         "fields": {},
         "status_text": status_text,
         "status_emoji": status_emoji,

@@ -3,6 +3,7 @@
 use url::{Host, Position, Url};
 
 pub(super) const EMOJI_LIST: &str = "https://slack.com/api/emoji.list";
+pub(super) const GROUP_LIST: &str = "https://slack.com/api/usergroups.list?include_users=true";
 const DOMAINS: [&str; 3] = ["slack.com", "slack-edge.com", "slack-files.com"];
 /// For Enterprise Grid, the first redirects to the second.
 const FILE_HOSTS: [&str; 2] = ["files.slack.com", "files-origin.slack.com"];
@@ -19,7 +20,7 @@ pub(super) fn is_of_slack(url: &Url) -> bool {
 pub(super) fn needs_token(url: &Url) -> bool {
     let is_file =
         url.domain().is_some_and(|it| FILE_HOSTS.contains(&it)) && url.path().starts_with("/files-");
-    is_of_slack(url) && (is_file || url.as_str() == EMOJI_LIST)
+    is_of_slack(url) && (is_file || [EMOJI_LIST, GROUP_LIST].contains(&url.as_str()))
 }
 
 /// Removes the token that an export adds to its links.
@@ -52,6 +53,7 @@ mod tests {
         let (with_token, without, never) = ((true, true), (true, false), (false, false));
         for (link, expected) in [
             (EMOJI_LIST, with_token),
+            (GROUP_LIST, with_token),
             ("https://FILES.slack.com:443/files-pri/T1-F1/a b.txt?t=x", with_token),
             ("https://files-origin.slack.com/files-pri/T1-F1/a", with_token),
             ("https://avatars.slack-edge.com/files-pri/a.png", without),

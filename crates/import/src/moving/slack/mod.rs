@@ -1,4 +1,4 @@
-//! Fetches what Slack's export only links to: files, profile pictures and custom emoji.
+//! Fetches what Slack's export only links to: files, profile pictures, custom emoji and user groups.
 //!
 //! Links hold secrets, and the errors of libraries may quote them. So a failure is only an [`Unavailable`], which has no room
 //! for one.
@@ -16,8 +16,9 @@ use std::sync::OnceLock;
 
 use encoding_rs_io::DecodeReaderBytesBuilder;
 use http::HeaderValue;
-use papo_import_formats::{CustomEmoji, Location};
+use papo_import_formats::{CustomEmoji, Location, UserGroup};
 use papo_service::Failure;
+use serde_json::Value;
 use url::Url;
 
 use client::{Client, Wanted};
@@ -29,8 +30,8 @@ const LIST_BYTES: u64 = 16 << 20;
 
 #[derive(clap::Args)]
 pub(crate) struct SlackSettings {
-    /// File with a Slack token (scopes files:read and emoji:read), to fetch files, profile pictures and custom emoji. The
-    /// variable PAPO_SLACK_TOKEN can hold the token instead
+    /// File with a Slack token (scopes files:read, emoji:read and usergroups:read), to fetch files, profile pictures, custom emoji
+    /// and user groups. The variable PAPO_SLACK_TOKEN can hold the token instead
     #[arg(long, value_name = "FILE", hide_env_values = true)]
     slack_token_file: Option<PathBuf>,
     /// For tests: a server on this machine that gets all requests for Slack's hosts
@@ -45,8 +46,8 @@ pub(crate) enum Unavailable {
     Foreign,
     #[error("Slack refuses the token")]
     TokenRefused,
-    #[error("the token lacks the scope emoji:read")]
-    MissingScope,
+    #[error("the token lacks the scope {0}")]
+    MissingScope(&'static str),
     #[error("Slack denies access; the token needs files:read, or the export's links were revoked")]
     Denied,
     #[error("Slack no longer has them")]
@@ -95,9 +96,21 @@ impl Slack {
 
     /// Lists the team's custom emoji.
     pub(crate) fn emoji(&self) -> Result<Vec<CustomEmoji>, Unavailable> {
-        let url = Url::parse(hosts::EMOJI_LIST).expect("it is an address");
+        self.list(hosts::EMOJI_LIST, "emoji:read").map(|answer| emoji::read(&answer))
+    }
+
+    /// Lists the team's user groups, with their people.
+    pub(crate) fn user_groups(&self) -> Result<Vec<UserGroup>, Unavailable> {
+        let answer = self.list(hosts::GROUP_LIST, "usergroups:read")?;
+        Ok(answer["usergroups"].as_array().into_iter().flatten().filter_map(UserGroup::of_slack).collect())
+    }
+
+    /// Calls a method of the API that needs this scope.
+    fn list(&self, method: &str, scope: &'static str) -> Result<Value, Unavailable> {
+        self.refusal.get().map_or(Ok(()), |why| Err(*why))?;
+        let url = Url::parse(method).expect("it is an address");
         let wanted = Wanted { authorization: Some(&self.authorization), size: None, max_bytes: LIST_BYTES };
-        let list = self.client.get(&url, wanted).and_then(|(list, _)| emoji::read(BufReader::new(list)));
+        let list = self.client.get(&url, wanted).and_then(|(list, _)| answer(BufReader::new(list), scope));
         list.map_err(|why| match why {
             Unavailable::TokenRefused => *self.refusal.get_or_init(|| why),
             // The API refuses in JSON, so this is something in between.
@@ -125,6 +138,21 @@ impl Slack {
             result => result,
         }
     }
+}
+
+fn answer(json: impl Read, scope: &'static str) -> Result<Value, Unavailable> {
+    let answer: Value = serde_json::from_reader(json).map_err(|_| Unavailable::Unexpected)?;
+    if answer["ok"] == true {
+        return Ok(answer);
+    }
+    Err(match answer["error"].as_str().unwrap_or_default() {
+        "invalid_auth" | "not_authed" | "account_inactive" | "token_revoked" | "token_expired" => {
+            Unavailable::TokenRefused
+        }
+        "missing_scope" | "not_allowed_token_type" => Unavailable::MissingScope(scope),
+        "ratelimited" => Unavailable::RateLimited,
+        _ => Unavailable::Unexpected,
+    })
 }
 
 /// An error does not name the path, which may be the token by mistake.

@@ -144,7 +144,7 @@ fn a_host_that_takes_no_connection_is_given_up_at_once_and_silence_ends() {
 fn a_refused_token_ends_all_fetching_and_a_missing_scope_does_not() {
     for (answer, why, file) in [
         (r#"{"ok": false, "error": "invalid_auth"}"#, TokenRefused, Some(TokenRefused)),
-        (r#"{"ok": false, "error": "missing_scope"}"#, MissingScope, None),
+        (r#"{"ok": false, "error": "missing_scope"}"#, MissingScope("emoji:read"), None),
     ] {
         let (slack, _) = answering(&[("200 OK", answer), ("200 OK", "oi")]);
         assert_eq!((slack.emoji().err(), fetch(&slack, FILE, None).err()), (Some(why), file));
@@ -177,6 +177,7 @@ proptest! {
 
     #[test]
     fn a_damaged_list_causes_no_panic(at in 0..LIST.len(), text in r#"(alias:|[a-c":,{}\[\]]|null){0,4}"#) {
-        let _ = emoji::read([&LIST[..at], &text, &LIST[at + 1..]].concat().as_bytes());
+        let damaged = [&LIST[..at], &text, &LIST[at + 1..]].concat();
+        let _ = answer(damaged.as_bytes(), "emoji:read").map(|list| emoji::read(&list));
     }
 }

@@ -246,6 +246,7 @@ impl MemoryChat {
             "handles",
             "scheduled",
             "own_mail",
+            "user_groups",
         ] {
             ask(service, json!({}));
         }
@@ -255,6 +256,10 @@ impl MemoryChat {
         let channels = self.state.channels.channels().chain(CHANNELS).map(|channel| ("channel", channel));
         for (key, place) in channels.chain(USERS.map(|other| ("with", other))) {
             ask("tokens", json!({key: place}));
+            if key == "channel" {
+                ask("ties", json!({key: place}));
+                ask("group_members", json!({key: place}));
+            }
             ask("messages", json!({key: place, "pinned": true}));
             let page = ask("messages", json!({key: place, "limit": 200}));
             for root in page["messages"].as_array().into_iter().flatten().filter(|it| it["replies"] != 0) {

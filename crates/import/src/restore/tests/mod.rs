@@ -17,6 +17,7 @@ mod request_ids;
 mod retention;
 mod separate_ways;
 mod supplements;
+mod user_groups;
 mod vanished;
 
 use std::io::Write;

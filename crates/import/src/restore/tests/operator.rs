@@ -4,7 +4,7 @@ use papo_chat::accounts;
 use papo_protocol::FileId;
 use papo_protocol::clock::Lamport;
 use papo_protocol::operation::{AddEmoji, AttachFile, ImportMark, StartUpload, UploadChunk};
-use papo_protocol::wire::request::Body;
+use papo_protocol::wire::request::{Body, Request};
 
 use super::*;
 use crate::chat::Chat;
@@ -13,7 +13,7 @@ use crate::send::{Import, Original, request};
 
 fn operations_of_operators() -> impl Iterator<Item = Operation> {
     let all = Operation::WIRE_NAMES.iter().map(|service| samples::operation(service, "geral", "bia", "oi"));
-    all.filter(|operation| operation.facts().requester.may_be_operator())
+    all.filter(Operation::may_be_operators)
 }
 
 pub(super) fn operate(chat: &mut MemoryChat, service: &str, keys: Value) {
@@ -100,6 +100,17 @@ fn operated_team() -> MemoryChat {
         operate(&mut chat, service, keys.clone());
     }
     operate(&mut chat, "admission", json!({"registration": "invite"}));
+    let group = papo_protocol::GroupId::of_file("sre");
+    operate(&mut chat, "user_group", json!({"id": group, "name": "sre"}));
+    operate(&mut chat, "group_member", json!({"group": group, "user": "bia"}));
+    operate(&mut chat, "channel", json!({"channel": "sala", "private": true}));
+    operate(&mut chat, "default_channel", json!({"channel": "geral"}));
+    operate(&mut chat, "profile_field", json!({"user": "bia", "field": "title", "value": "SRE"}));
+    operate(&mut chat, "group_member", json!({"channel": "sala", "user": "ana"}));
+    let keys = json!({"channel": "sala", "source": "file", "group": "sre", "subject": "Plantão", "handle": "sre", "user": "ana", "name": "Obra"});
+    for service in ["declare", "tie", "subject", "handle", "transfer", "team_name"] {
+        operate(&mut chat, service, keys.clone());
+    }
     for (name, file) in [("gato", FileId(1)), ("rato", FileId(2))] {
         move_in(&mut chat, None, StartUpload { id: Some(file), ..StartUpload::new("a.gif", Some(3)) });
         move_in(&mut chat, None, UploadChunk::new(file, 0, *b"GIF", true));
@@ -193,7 +204,10 @@ fn a_record_of_another_system_is_not_an_operators_for_lacking_an_author() {
     for operation in operations_of_operators() {
         let service = operation.wire_name();
         let body = Body::Import { operation, time: samples::TIME, clock: Lamport::new(1) };
-        assert!(team().append(None, false, None, body.payload().expect("a write")).is_err(), "{service}");
+        let request = Request { request_id: Some("r".into()), ..Request::new(body) };
+        let is_stored = Request::decode(&request.encode())
+            .is_ok_and(|it| team().append(None, false, None, it.body.payload().expect("a write")).is_ok());
+        assert!(!is_stored, "{service}");
     }
 }
 

@@ -8,7 +8,7 @@ use crate::operation::{Field, InvalidKey, OperationFacts, OperationHandler, Requ
 
 const MAX_CHARACTERS: usize = 64;
 
-/// Sets or removes the name of the team. The previous one is erased. The author is an administrator.
+/// Sets or removes the name of the team. The previous one is erased. The author is an administrator or an operator.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
 pub struct SetTeamName {
@@ -26,7 +26,7 @@ impl SetTeamName {
 impl OperationHandler for SetTeamName {
     fn facts() -> OperationFacts {
         OperationFacts {
-            requester: Requester::Authenticated,
+            requester: Requester::AuthenticatedOrOperator,
             author_key: "user",
             gives_a_session: false,
             for_guests: false,

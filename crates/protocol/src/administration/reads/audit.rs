@@ -114,6 +114,9 @@ pub struct AuditEvent {
     /// The format and the limits of an export that is no backup.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub export: Option<ExportDetails>,
+    /// The name of the user group, until it is erased.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub group: Option<String>,
 }
 
 impl QueryHandler for Audit {

@@ -2,6 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::FileId;
+use crate::operation::DeclaredKeys;
 use crate::query::{Audience, QueryFacts, QueryHandler};
 
 /// Describes the team that uses this chat.
@@ -22,6 +23,9 @@ pub struct TeamInfo {
     /// Whether devices must keep no copy of messages.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub device_copies_off: bool,
+    /// The settings of the chat that the file of `papo apply` has.
+    #[serde(default, skip_serializing_if = "DeclaredKeys::is_empty")]
+    pub declared: DeclaredKeys,
 }
 
 impl QueryHandler for Team {

@@ -23,6 +23,9 @@ pub struct TokenList {
     pub tokens: Vec<TokenInfo>,
     /// The names of the bots that the asker manages.
     pub bots: Vec<String>,
+    /// Those of them that the file of `papo apply` names.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub declared_bots: Vec<String>,
     /// Whether the asker may create a bot.
     pub may_create_bot: bool,
 }
@@ -50,6 +53,9 @@ pub struct TokenInfo {
     /// The settings of a hook, as `hook_settings` takes them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub settings: Option<HookInfo>,
+    /// Whether it comes from the file of `papo apply`. Once it is revoked, that file needs another one.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub declared: bool,
 }
 
 /// The settings of a hook.

@@ -5,7 +5,7 @@ use crate::consequences::{ConflictKey, Effects, Origin};
 use crate::log::{NameKind, NameRef};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
-/// Creates a channel. It has no members yet, except the owner of a private one.
+/// Creates a channel. It has no members yet, except the owner of a private one. One that an operator creates has no owner.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct CreateChannel {
     /// The name of the new channel.
@@ -31,7 +31,7 @@ impl OperationHandler for CreateChannel {
     }
 
     fn adjust(&self, facts: &mut OperationFacts) {
-        facts.requester = if self.private { Requester::Authenticated } else { Requester::Anybody };
+        facts.requester = if self.private { Requester::AuthenticatedOrOperator } else { Requester::Anybody };
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {

@@ -18,7 +18,7 @@ pub struct SetDefaultChannel {
 impl OperationHandler for SetDefaultChannel {
     fn facts() -> OperationFacts {
         OperationFacts {
-            requester: Requester::Authenticated,
+            requester: Requester::AuthenticatedOrOperator,
             author_key: "user",
             gives_a_session: false,
             for_guests: false,

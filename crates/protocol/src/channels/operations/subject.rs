@@ -19,7 +19,7 @@ pub struct SetSubject {
 impl OperationHandler for SetSubject {
     fn facts() -> OperationFacts {
         OperationFacts {
-            requester: Requester::Authenticated,
+            requester: Requester::AuthenticatedOrOperator,
             author_key: "user",
             gives_a_session: false,
             for_guests: true,

@@ -5,7 +5,7 @@ use crate::consequences::{ConflictKey, Effects};
 use crate::log::{NameKind, NameRef};
 use crate::operation::{ConversationRef, Field, OperationFacts, OperationHandler, Requester};
 
-/// Hands a channel over to another owner, who becomes a member.
+/// Hands a channel over to another owner, who becomes a member. An operator hands a private one only to a member.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct TransferChannel {
     /// The channel, which the author moderates.
@@ -17,7 +17,7 @@ pub struct TransferChannel {
 impl OperationHandler for TransferChannel {
     fn facts() -> OperationFacts {
         OperationFacts {
-            requester: Requester::Authenticated,
+            requester: Requester::AuthenticatedOrOperator,
             author_key: "by",
             gives_a_session: false,
             for_guests: false,

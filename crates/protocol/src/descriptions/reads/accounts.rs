@@ -3,6 +3,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::accounts::address;
 use crate::accounts::directory::fold_user_name;
+use crate::accounts::profile::Profile;
 use crate::accounts::traces::Trace;
 use crate::query::{Audience, Limit, QueryFacts, QueryHandler};
 
@@ -63,6 +64,9 @@ pub struct AccountInfo {
     /// The name that others see.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub display_name: Option<String>,
+    /// Their title, department and telephone number.
+    #[serde(default, skip_serializing_if = "Profile::is_empty")]
+    pub profile: Profile,
     /// Whether it is not deactivated, or `keep_account` has left its person another active one.
     pub active: bool,
     /// Whether it was provisioned, and nobody has used it.

@@ -43,6 +43,9 @@ pub struct FindPeople {
     /// Whether to search the e-mail addresses too. It counts only for administrators.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub by_address: bool,
+    /// Whether to search the profiles too. Those results follow the ones that fit by name.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub by_profile: bool,
     /// How many of the best results to skip.
     #[serde(default)]
     pub offset: usize,

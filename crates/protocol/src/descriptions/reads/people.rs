@@ -1,9 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::FileId;
 use crate::log::{Index, NameKind, NameRef};
 use crate::query::{Audience, PersonStatus, QueryFacts, QueryHandler};
+use crate::{FileId, Profile};
 
 /// Describes the people of the chat.
 ///
@@ -43,6 +43,9 @@ pub struct Person {
     /// The name that they have chosen to be shown by.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub display_name: Option<String>,
+    /// Their title, department and telephone number. Guests get only their own, and only administrators get those of deactivated people.
+    #[serde(default, skip_serializing_if = "Profile::is_empty")]
+    pub profile: Profile,
     /// Their profile picture.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub avatar: Option<FileId>,

@@ -34,6 +34,9 @@ pub struct SetHandle {
 }
 
 impl SetHandle {
+    /// The most handles of a chat. All of them fit into one reply.
+    pub const MAX_HANDLES: usize = 1000;
+
     /// The request. Without a handle, it removes the present one.
     pub const fn new(channel: NameRef, handle: Option<NameRef>) -> Self {
         Self { channel, remove: handle.is_none(), handle }
@@ -43,7 +46,7 @@ impl SetHandle {
 impl OperationHandler for SetHandle {
     fn facts() -> OperationFacts {
         OperationFacts {
-            requester: Requester::Authenticated,
+            requester: Requester::AuthenticatedOrOperator,
             author_key: "user",
             gives_a_session: false,
             for_guests: false,

@@ -2,6 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::accounts::address;
+use crate::accounts::profile::{Profile, ProfileField};
 use crate::consequences::{ConflictKey, Effects};
 use crate::credentials::identities::check_identity;
 use crate::log::{NameRef, Text};
@@ -37,6 +38,9 @@ pub struct SsoClaimsFields {
     /// Set by the servidor; a client's value is ignored.
     #[schemars(skip)]
     pub traces: Option<Text>,
+    /// What it says for their profile.
+    #[serde(skip_serializing_if = "Profile::is_empty")]
+    pub profile: Profile,
 }
 
 impl SsoClaims {
@@ -73,6 +77,9 @@ impl OperationHandler for SsoClaims {
         for text in [&mut self.0.external_id, &mut self.0.email, &mut self.0.user_name] {
             text.take_if(|text| text.as_str().is_none_or(is_odd));
         }
+        let said = std::mem::take(&mut self.0.profile).into_iter();
+        self.0.profile =
+            said.filter_map(|(field, value)| Some((field, ProfileField::shorten(&value)?))).collect();
         check_identity(&self.0.identity)
     }
 

@@ -263,10 +263,10 @@ fn import(opened: &Opened<'_>, origin: Origin) -> Result<(Option<Name>, Operatio
     // The pictures of imported emoji belong to nobody.
     if author.is_none()
         && !(origin == Origin::Backup && operation.is_upload())
-        && matches!(
+        && (matches!(
             operation.facts().requester,
             Requester::Named | Requester::Authenticated | Requester::Gateway
-        )
+        ) || origin == Origin::Elsewhere && operation.is_new_for_operators())
     {
         return Err(missing(operation.facts().author_key));
     }

@@ -10,7 +10,7 @@ const OF_MESSAGES: &str = "caption files reply_to mentions mentions_all color bo
 
 /// The operations that conversations show. Each has the keys that are never absent, and those that it may have. Both
 /// lists take their schemas from [`shared_keys`], and leave out what the request describes well.
-const RECORDS: [(&str, &str, &str); 23] = [
+const RECORDS: [(&str, &str, &str); 24] = [
     ("publish", "user message", OF_MESSAGES),
     ("message", "src message", OF_MESSAGES),
     ("edit", "user message mentions", "channel dst thread mentions_all color"),
@@ -34,6 +34,7 @@ const RECORDS: [(&str, &str, &str); 23] = [
     ("retention", "", "user"),
     ("announcements", "", "user"),
     ("make_public", "", "user"),
+    ("tie", "", "by id"),
 ];
 
 /// The record of each operation that conversations show, by its service.
@@ -100,6 +101,7 @@ fn shared_keys() -> Value {
         "emoji": text("One emoji, or the `:name:` of a custom one."),
         "remove": flag("Whether the reaction, the pin or the setting is taken back."),
         "title": text_or_null("The channel's new name, or the thread's title."),
+        "id": text_or_null("In `tie`: the id of the user group."),
         "name": text_or_null("For servidores. Read `title` instead."),
     })
 }

@@ -40,9 +40,9 @@ fn a_later_run_with_a_token_fetches_files_pictures_and_emoji_once() {
     let export = slack.zip();
     chat.import(&export, &[]).adds(&[("messages", 7), ("files", 0)]).notes("Left out", "token", "planta.txt");
     chat.unchanged_by(|| chat.import_with_token(&export, &["--no-files"]));
-    assert_eq!(chat.slack.take_requests(), [""; 0]);
+    assert_eq!(chat.slack.take_requests(), ["usergroups.list"]);
     chat.unchanged_by(|| chat.import_with_token(&export, &["--check"]));
-    assert_eq!(chat.slack.take_requests(), ["emoji.list"]);
+    assert_eq!(chat.slack.take_requests(), ["emoji.list", "usergroups.list"]);
     let [ana, bia] = ["ana", "bia"].map(|name| chat.claim(name));
     ana.sees("@ana", &["planta.txt\n\n📎 planta.txt"]);
     let delete = |text| ana.must("delete", &json!({"target": ana.message("geral", text)["index"]}));
@@ -72,7 +72,10 @@ fn a_later_run_with_a_token_fetches_files_pictures_and_emoji_once() {
     let the_rest_stays = |chat: &Chat| {
         chat.slack.take_requests();
         chat.unchanged_by(|| chat.import_with_token(&export, &[]));
-        assert_eq!(chat.slack.take_requests(), ["emoji.list", "revoked.txt", "revoked.txt"]);
+        assert_eq!(
+            chat.slack.take_requests(),
+            ["emoji.list", "revoked.txt", "revoked.txt", "usergroups.list"]
+        );
         let ana = chat.user("ana");
         for (place, name) in [("@ana", "planta.txt"), ("velho", "ata.txt")] {
             assert_eq!(ana.download(&ana.message(place, name)["files"][0]["id"]), Some(name.into()));

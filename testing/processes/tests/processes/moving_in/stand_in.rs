@@ -17,13 +17,19 @@ pub(super) struct StandIn {
     requests: Mutex<Vec<String>>,
     /// While this is locked, the download of `held.txt` waits, and the import with it.
     pub(super) gate: Mutex<()>,
+    pub(super) user_groups: Mutex<Vec<serde_json::Value>>,
 }
 
 impl StandIn {
     pub(super) fn start() -> Arc<Self> {
         let listener = TcpListener::bind(local(0)).expect("a port");
         let url = format!("http://{}", listener.local_addr().expect("it is bound"));
-        let stand_in = Arc::new(Self { url, requests: Mutex::default(), gate: Mutex::default() });
+        let stand_in = Arc::new(Self {
+            url,
+            requests: Mutex::default(),
+            gate: Mutex::default(),
+            user_groups: Mutex::default(),
+        });
         let server = Arc::clone(&stand_in);
         thread::spawn(move || listener.incoming().flatten().for_each(|stream| drop(server.answer(&stream))));
         stand_in
@@ -48,6 +54,10 @@ impl StandIn {
                 ("text/html", "<html>Sign in</html>".into())
             }
             "emoji.list" => ("application/json", json!({"ok": true, "emoji": emoji}).to_string().into()),
+            "usergroups.list" if head.contains("include_users=true") => {
+                let groups = self.user_groups.lock().expect("nobody panics");
+                ("application/json", json!({"ok": true, "usergroups": *groups}).to_string().into())
+            }
             _ => ("text/plain", name.into()),
         };
         let length = body.len();

@@ -33,7 +33,7 @@ const GREETING: &str = "bom dia";
 const SAFE_PASSWORD: &str = "uma frase que ninguém viu";
 
 /// These succeed for any stranger at the login form.
-const PUBLIC: [&str; 9] = [
+const PUBLIC: [&str; 10] = [
     "admission_rules",
     "features",
     "forgot_password",
@@ -42,6 +42,7 @@ const PUBLIC: [&str; 9] = [
     "sso_claims",
     "sso_dismiss",
     "sso_email",
+    "sso_groups",
     "status",
 ];
 

@@ -23,6 +23,9 @@ pub(super) fn people(asker: &Asker<'_>, scope: &Scope, after: Index) -> TakeoutP
         if address_suspended || !scope.has_account(|account| account.user == index) {
             person.email = None;
         }
+        if !scope.has_account(|account| account.user == index) {
+            person.profile.clear();
+        }
         let picture = person.avatar.and_then(|file| chat.files.file_info(file));
         page.people.push(TakeoutPerson {
             index,

@@ -282,6 +282,7 @@ impl Search {
         let user = match entry.payload.operation()? {
             _ if channel.is_none() => about,
             Operation::Ban(ban) if kind == Kind::Leave => ban.user.id(entry.index),
+            Operation::SetGroupMember(set) if kind == Kind::Leave => set.user.id(entry.index),
             _ => entry.author.id(entry.index),
         };
         let subscriptions = self.subscriptions.matching(kind, place);

@@ -1,4 +1,4 @@
-//! Searches people by their names. It starts from the shortest list that has all results.
+//! Searches people by their names and profiles. It starts from the shortest list that has all results.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -6,10 +6,11 @@ use std::sync::Arc;
 use papo_protocol::log::{Index, NameRef};
 use papo_protocol::name_search::{Fit, fold};
 use papo_protocol::query::{AccountKind, FindPeople};
-use papo_protocol::{ConversationId, Refusal};
+use papo_protocol::{ConversationId, ProfileField, Refusal};
 
 use super::Matches;
 use crate::ChatState;
+use crate::descriptions::reads::people::sees_profile;
 use crate::name_search::{ByName, Catalog, Listing, NameMatcher, page_of};
 use crate::query::Asker;
 
@@ -18,8 +19,17 @@ const KINDS: [AccountKind; 4] =
     [AccountKind::Person, AccountKind::Guest, AccountKind::Bot, AccountKind::Deactivated];
 /// A channel is small if the chat has this many times its members. Otherwise the catalog finds them sooner.
 const SMALL_SHARE: usize = 16;
+/// A part of a telephone number has at least this many digits.
+const PHONE_DIGITS: usize = 3;
 
-type Ranked = (Fit, ByName<Arc<str>>, Index);
+type Ranked = (FoundBy, ByName<Arc<str>>, Index);
+
+/// How somebody fits a query, the best first.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum FoundBy {
+    Name(Fit),
+    Profile(Fit),
+}
 
 pub(super) fn search_people(keys: &FindPeople, asker: &Asker<'_>, me: Index) -> Result<Matches, Refusal> {
     let channel_named = |name: Option<&NameRef>| {
@@ -57,7 +67,9 @@ impl Search<'_> {
         let rank = |listing: &Listing<AccountKind>| {
             let address = self.by_address.then(|| self.chat.accounts.email(listing.id)).flatten();
             let by_address = address.and_then(|address| matcher.fit(&fold(address)));
-            let best = matcher.best_fit(listing).into_iter().chain(by_address).min()?;
+            let by_name = matcher.best_fit(listing).into_iter().chain(by_address).min();
+            let by_profile = || self.fit_of_profile(matcher, listing).map(FoundBy::Profile);
+            let best = by_name.map(FoundBy::Name).or_else(by_profile)?;
             Some((best, ByName(Arc::clone(&listing.shown)), listing.id))
         };
         let rank_wanted = |listing: &Listing<AccountKind>| rank(listing).filter(|_| self.wants(listing));
@@ -76,6 +88,24 @@ impl Search<'_> {
         results.extend(self.hooks().filter_map(|hook| rank(&hook)));
         let total = results.len() + beyond_page;
         (results, total)
+    }
+
+    /// The words of a query may be spread over the name and the fields. A number fits however it is grouped.
+    fn fit_of_profile(&self, matcher: &NameMatcher, listing: &Listing<AccountKind>) -> Option<Fit> {
+        if !self.keys.by_profile || !sees_profile(self.chat, self.me, listing.id) {
+            return None;
+        }
+        let fields = &self.chat.accounts.profile_fields;
+        let values: Vec<_> = fields.values(listing.id).map(|(_, value)| value).collect();
+        if values.is_empty() {
+            return None;
+        }
+        matcher.fit(&format!("{} {}", fold(&values.join(" ")), listing.shown)).or_else(|| {
+            let digits = |text: &str| text.replace(|c: char| !c.is_ascii_digit(), "");
+            let (typed, phone) = (digits(&self.keys.query), fields.value(listing.id, ProfileField::Phone)?);
+            let is_number = typed.len() >= PHONE_DIGITS && !self.keys.query.contains(char::is_alphabetic);
+            (is_number && digits(phone).contains(&typed)).then_some(Fit::Inside)
+        })
     }
 
     fn wants_kind(&self, kind: AccountKind) -> bool {
@@ -104,6 +134,7 @@ impl Search<'_> {
             admins,
             unclaimed,
             by_address: _,
+            by_profile: _,
             users: _,
             since: _,
             query: _,

@@ -6,6 +6,7 @@ use papo_protocol::Record;
 use papo_protocol::clock::timestamp;
 use papo_protocol::log::{Entry, Index, NameKind, Text};
 use papo_protocol::operation::{Field, Operation, SetControls};
+use papo_protocol::operation::{SetAnnouncements, TieGroup};
 use papo_protocol::query::{ChannelEvent, LastReply, LinkPreview, MessagePage, PAGE_BYTES, PresentMessage};
 
 use super::find::{Found, Item, MAX_EVENTS, Side, Stored};
@@ -245,15 +246,19 @@ fn event_size(event: &ChannelEvent) -> usize {
 
 fn event(chat: &ChatState, entry: &Entry) -> Option<ChannelEvent> {
     let Record { index, time, from, mut operation, .. } = records::record(chat, entry)?;
-    // A login is shown in the default channels that it joined.
-    let is_join = matches!(operation, Operation::Login(_) | Operation::SsoEmail(_));
+    // A login is shown in the default channels that it joined, and a change of groups in those that it has filled.
+    let is_join = matches!(
+        operation,
+        Operation::Login(_) | Operation::SsoEmail(_) | Operation::SsoGroups(_) | Operation::SetGroupMember(_)
+    );
+    let by =
+        if let Operation::SetGroupMember(set) = &operation { set.user.display().to_owned() } else { from };
     let has_details = !is_join && !matches!(operation, Operation::SetAnnouncements(_));
     let service = if is_join { "join" } else { operation.wire_name() }.to_owned();
     let days = match &operation {
         Operation::SetRetention(setting) => Some(("days".to_owned(), setting.days.to_string())),
-        Operation::SetAnnouncements(setting) if setting.remove => {
-            Some(("remove".to_owned(), true.to_string()))
-        }
+        Operation::SetAnnouncements(SetAnnouncements { remove: true, .. })
+        | Operation::TieGroup(TieGroup { remove: true, .. }) => Some(("remove".to_owned(), true.to_string())),
         _ => None,
     };
     let details =
@@ -268,7 +273,7 @@ fn event(chat: &ChatState, entry: &Entry) -> Option<ChannelEvent> {
         index,
         timestamp: timestamp::format(time),
         service,
-        by: from,
+        by,
         details: details.chain(days).collect(),
     })
 }

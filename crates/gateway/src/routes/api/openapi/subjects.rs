@@ -71,6 +71,12 @@ upload over HTTP/2 gets 429 without waiting.",
 may use any of its names.",
     },
     Subject {
+        name: "user groups",
+        requests: "tie ties user_groups user_group group_member group_members",
+        description: "A user group comes from single sign-on, SCIM or the file of `papo apply`, and fills the channels to
+which it is tied. It is not the `group` that is a private conversation of several people.",
+    },
+    Subject {
         name: "catching up",
         requests: "unread read mark_read mark_unread mark_all_read activity threads follow save saved sidebar section arrange \
             changed_lists full_activity full_threads full_saved",
@@ -85,7 +91,7 @@ has a read marker, which is the index up to which you have read it. Times are RF
     },
     Subject {
         name: "people",
-        requests: "people people_updates people_changes find_people users presence full_presence profile avatar set_status \
+        requests: "people people_updates people_changes find_people users presence full_presence profile profile_field avatar set_status \
             time_zone local_time team ids describe",
         description: "The replies of `people`, `directory` and `about` grow with the chat. In a large one, use
 `find_people`, `find_channels` and `short_about`.",

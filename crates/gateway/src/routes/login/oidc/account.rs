@@ -2,8 +2,11 @@
 
 use std::time::Duration;
 
-use papo_client::operation::{Logout, OperationReply, SetProfile, SingleSignOn, SsoClaims, SsoDismiss};
+use papo_client::operation::{
+    Logout, OperationReply, SetProfile, SingleSignOn, SsoClaims, SsoDismiss, SsoGroups,
+};
 use papo_client::{Answer, Operation, Reason, Refusal, Secret};
+use papo_protocol::Profile;
 use papo_protocol::log::Name;
 use papo_protocol::wire::request::{Body, Request, RequestExtras};
 use serde::{Deserialize, Serialize};
@@ -39,6 +42,9 @@ pub(super) struct Admitted {
     unverified_email: Option<String>,
     user_name: Option<String>,
     display_name: Option<String>,
+    /// No cookie has room for it, so a connected login brings it the next time.
+    #[serde(skip)]
+    profile: Profile,
 }
 
 impl Admitted {
@@ -55,6 +61,7 @@ impl Admitted {
             email,
             user_name: short("preferred_username"),
             display_name: identity.display_name().map(|name| name.display),
+            profile: identity.profile(),
         })
     }
 
@@ -71,10 +78,11 @@ impl Admitted {
         claims.0.verified = self.email.is_some();
         claims.0.user_name = self.user_name.as_deref().map(Into::into);
         claims.0.display_name = self.display_name.as_deref().map(Into::into);
+        claims.0.profile.clone_from(&self.profile);
         write(web, claims.into(), name, None, None).await.map(drop).map_err(|why| explain(&why))
     }
 
-    /// Gives the address and the display name to the identity's account. If that fails, the next login does it.
+    /// Gives the address, the display name and the profile to the identity's account. If that fails, the next login does it.
     pub(super) async fn update_account(&self, web: &Web, provider: &Provider) {
         drop(timeout(GLANCE, self.introduce(web, provider, any_name())).await);
     }
@@ -169,6 +177,25 @@ pub(super) async fn dismiss(web: &Web, provider: &Provider, identity: &Identity,
         }
     });
     drop(timeout_at(deadline, task).await);
+}
+
+/// Tells the chat the groups of the identity's account, if it has one and the provider has named them all.
+pub(super) async fn tell_groups(web: &Web, provider: &Provider, identity: &Identity) -> Result<(), Failure> {
+    let Some(groups) = identity.known_groups(&provider.settings) else { return Ok(()) };
+    let Some(told) = SsoGroups::new(provider.identity_of(&identity.subject), groups) else {
+        tracing::warn!(
+            subject = identity.subject,
+            "this login changes no channels, because it has too many groups"
+        );
+        return Ok(());
+    };
+    match write(web, told.into(), any_name(), None, None).await {
+        // No channel is tied to a group before the upgrade is finished.
+        Err(why) if !matches!(why.reason, Reason::UpgradeUnfinished | Reason::UnknownService) => {
+            Err(explain(&why))
+        }
+        _ => Ok(()),
+    }
 }
 
 /// Translates a refusal of the chat.

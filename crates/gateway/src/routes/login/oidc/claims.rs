@@ -1,6 +1,7 @@
-//! What the provider says about a person: their groups, and their names.
+//! What the provider says about a person: their groups, their names and their profile.
 
 use papo_protocol::log::Name;
+use papo_protocol::{Profile, ProfileField};
 use serde::Deserialize;
 use serde_json::Value;
 
@@ -65,6 +66,24 @@ impl Identity {
         let claim = &settings.groups_claim;
         !self.withholds(claim)
             && settings.admin_group.as_deref().is_some_and(|group| !self.groups(claim).contains(&group))
+    }
+
+    /// All groups of the person. `None` if the provider has not said which they are, which is not the same as none.
+    pub(super) fn known_groups(&self, settings: &OidcSettings) -> Option<Vec<&str>> {
+        let claim = &settings.groups_claim;
+        self.values(claim).any(|value| !value.is_null()).then(|| self.groups(claim))
+    }
+
+    /// OpenID Connect names only the telephone number. The other claims have the names that providers suggest.
+    pub(super) fn profile(&self) -> Profile {
+        let claims = |field| match field {
+            ProfileField::Title => &["title", "job_title", "jobTitle"][..],
+            ProfileField::Department => &["department"],
+            ProfileField::Phone => &["phone_number"],
+        };
+        let value =
+            |field| claims(field).iter().flat_map(|claim| self.texts(claim)).find_map(ProfileField::shorten);
+        ProfileField::ALL.iter().filter_map(|field| Some((*field, value(*field)?))).collect()
     }
 
     /// Whether the claims have all that a login needs.
@@ -204,6 +223,24 @@ mod tests {
         ] {
             let person = identity(json!([claims]));
             assert_eq!(person.lacks_admin_group(&parse(flags).unwrap()), expected, "{flags}: {claims}");
+        }
+    }
+
+    #[test]
+    fn a_missing_or_withheld_claim_is_not_an_empty_list_of_groups() {
+        for (sources, expected) in [
+            (json!([{ "groups": ["b", "a"] }, { "groups": "c" }]), Some(vec!["a", "b", "c"])),
+            (json!([{ "groups": [] }]), Some(vec![])),
+            (json!([{}]), None),
+            (json!([{ "groups": null }]), None),
+            (json!([{ "hasgroups": true }]), None),
+            (json!([{ "_claim_names": { "groups": "src1" } }]), None),
+        ] {
+            assert_eq!(
+                identity(sources.clone()).known_groups(&parse("group=*").unwrap()),
+                expected,
+                "{sources}"
+            );
         }
     }
 

@@ -216,6 +216,8 @@ async fn finish(
         return Ok((confirmation::ask(provider, &identity, session, visitor.is_secure)?, Some("confirm")));
     }
     let enter = async {
+        // First, so that no new session reads a channel that the person has lost. A login that is then refused counts too.
+        account::tell_groups(web, provider, &identity).await?;
         match &attempt.renews {
             Some(renewal) => renewal.enter(web, provider, &identity, extras).await,
             None => account::enter(web, provider, &identity, extras).await,
@@ -226,6 +228,15 @@ async fn finish(
         account::dismiss(web, provider, &identity, deadline).await;
     }
     let entered = entered?;
+    // The login may have made or claimed the account only now.
+    if let Err(failure) =
+        within(deadline, Cause::Unavailable, account::tell_groups(web, provider, &identity)).await
+    {
+        tracing::warn!(
+            detail = failure.to_string(),
+            "this person gets the channels of their groups at the next login"
+        );
+    }
     let own = OwnCookies { chat: entered.chat, has_shared: attempt.has_shared_cookie };
     let cookies = own.store_under(attempt.page.cookie_path(), &entered.proof, visitor.is_secure);
     Ok((cookies, entered.is_new.then_some("registered")))

@@ -1,0 +1,3 @@
+mod group_members;
+mod ties;
+mod user_groups;

@@ -1,0 +1,3 @@
+//! Each of these operations also has a line in [the list](crate::operation).
+
+pub(crate) mod declare;

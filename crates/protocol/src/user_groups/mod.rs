@@ -1,0 +1,3 @@
+pub(crate) mod id;
+pub(crate) mod operations;
+pub(crate) mod reads;

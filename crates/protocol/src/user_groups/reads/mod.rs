@@ -1,0 +1,3 @@
+pub(crate) mod group_members;
+pub(crate) mod ties;
+pub(crate) mod user_groups;
