@@ -226,6 +226,8 @@ impl OldChat {
                 _ => self.ask(&user, &service, &data).data,
             };
             if let Some(Value::Array(rights)) = today.pointer_mut("/may/here") {
+                // No release has user groups.
+                rights.retain(|right| right != "tie" && right != "untie");
                 // A release without calls or handles had no rights for them.
                 if ["2ec15c8", "6275897", "2a59ace", "f5c4fc9"].contains(&self.release.0) {
                     rights.retain(|right| right != "call" && right != "join_call");

@@ -215,7 +215,7 @@ fn a_revoked_token_stays_revoked_even_after_a_restore_and_the_rest_is_applied() 
     for company in [&company, &restored] {
         let said = company.apply(&FILE.replace("Acme", "Apex"), &[]).expect_err("two tokens are revoked");
         assert!(
-            said.starts_with("name the team \"Apex\"\n") && said.matches("was revoked").count() == 2,
+            said.starts_with("name the team “Apex”\n") && said.matches("was revoked").count() == 2,
             "{said}"
         );
         assert_eq!(

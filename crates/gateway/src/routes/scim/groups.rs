@@ -21,7 +21,7 @@ use super::error::Error;
 use super::group::{GroupEdit, SCHEMA};
 use super::plan::{text, write};
 use super::search::{GroupSearch, Search};
-use super::{list, parse, respond};
+use super::{Found, parse, respond};
 use crate::admission::body::{decoding, parse_in_turn};
 use crate::random::random;
 use crate::routes::refused::Refused;
@@ -47,13 +47,11 @@ impl Groups<'_> {
     ) -> Result<Response, Error> {
         let memory = &self.directory.web.memory;
         let answer = match (method, path) {
-            ("GET", []) => self.find(search).await?,
-            ("POST", [".search"]) => {
-                self.find(
-                    &parse_in_turn(memory, move || parse(&body).map(|keys| Search::of_body(&keys))).await??,
-                )
+            ("GET", []) => self.find(search).await?.into_list(),
+            ("POST", [".search"]) => self
+                .find(&parse_in_turn(memory, move || parse(&body).map(|keys| Search::of_body(&keys))).await??)
                 .await?
-            }
+                .into_list(),
             ("POST", []) => {
                 let edit = parse_in_turn(memory, move || GroupEdit::replace(&parse(&body)?)).await??;
                 let id = GroupId::of_directory(random());
@@ -93,7 +91,7 @@ impl Groups<'_> {
         Ok(respond(StatusCode::OK, &answer))
     }
 
-    async fn find(&self, search: &Search) -> Result<Value, Error> {
+    pub(super) async fn find(&self, search: &Search) -> Result<Found, Error> {
         let GroupSearch { query, member, offset, count } = decoding(|| search.groups())??;
         let mut page = match query {
             Some(query) => self.read(query).await?,
@@ -112,7 +110,7 @@ impl Groups<'_> {
                 break;
             }
         }
-        Ok(list(&found, offset, page.total))
+        Ok(Found { resources: found, offset, total: page.total })
     }
 
     async fn read(&self, query: ListUserGroups) -> Result<UserGroupPage, Error> {

@@ -79,10 +79,14 @@ async fn route(web: &Web, visitor: Visitor, head: &Parts, body: &Bytes) -> Resul
     let search = Search::of_query(head.uri.query().unwrap_or_default());
     let show = |account: &AccountInfo| search.select(user::resource(account, &base));
     let answer = match (head.method.as_str(), segments) {
-        ("GET", ["users"]) => find(&directory, &search, &base).await?,
-        ("POST", [".search"] | ["users", ".search"]) => {
+        ("GET", ["users"]) => find(&directory, &search, &base).await?.into_list(),
+        ("POST", ["users", ".search"]) => {
             let search = Search::of_body(&parse(body)?);
-            find(&directory, &search, &base).await?
+            find(&directory, &search, &base).await?.into_list()
+        }
+        ("POST", [".search"]) => {
+            let search = Search::of_body(&parse(body)?);
+            Box::pin(find_all(&directory, search, &base)).await?.into_list()
         }
         ("POST", ["users"]) => {
             let user = decoding(|| parse(body).map(|keys| Edit::replace(&keys)))??.valid()?;
@@ -118,12 +122,40 @@ async fn route(web: &Web, visitor: Visitor, head: &Parts, body: &Bytes) -> Resul
     Ok(respond(StatusCode::OK, &answer))
 }
 
-async fn find(directory: &Directory<'_>, search: &Search, base: &str) -> Result<Value, Error> {
+/// A page of resources.
+struct Found {
+    resources: Vec<Value>,
+    offset: usize,
+    total: usize,
+}
+
+impl Found {
+    fn into_list(self) -> Value {
+        list(&self.resources, self.offset, self.total)
+    }
+}
+
+async fn find(directory: &Directory<'_>, search: &Search, base: &str) -> Result<Found, Error> {
     let (query, count) = decoding(|| search.query())??;
     let offset = query.offset;
     let page = directory.read(query).await?;
     let found = page.accounts.iter().take(count).map(|account| search.select(user::resource(account, base)));
-    Ok(list(&found.collect::<Vec<_>>(), offset, page.total))
+    Ok(Found { resources: found.collect(), offset, total: page.total })
+}
+
+/// Lists the users, and then the groups. A filter may fit only one of the two.
+async fn find_all(directory: &Directory<'_>, search: Search, base: &str) -> Result<Found, Error> {
+    let groups = Groups { directory, base };
+    if decoding(|| search.groups())?.is_err() {
+        return find(directory, &search, base).await;
+    } else if decoding(|| search.query())?.is_err() {
+        return groups.find(&search).await;
+    }
+    let mut found = find(directory, &search, base).await?;
+    let rest = groups.find(&search.after(found.total, found.resources.len())?).await?;
+    found.resources.extend(rest.resources);
+    found.total += rest.total;
+    Ok(found)
 }
 
 /// The values take far more memory than the body, so no caller keeps them while it waits.

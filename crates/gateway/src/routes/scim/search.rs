@@ -68,6 +68,13 @@ impl Search {
         Ok((start.saturating_sub(1), count))
     }
 
+    /// The rest of its page, in a list that follows one of `total` resources, of which the page has `shown`.
+    pub(super) fn after(self, total: usize, shown: usize) -> Result<Self, Error> {
+        let (offset, count) = self.page()?;
+        let (start, count) = (offset.saturating_sub(total) + 1, count.min(PAGE_ITEMS).saturating_sub(shown));
+        Ok(Self { start: start.to_string(), count: count.to_string(), ..self })
+    }
+
     /// Returns the query, and how many of its accounts are wanted.
     pub(super) fn query(&self) -> Result<(Accounts, usize), Error> {
         let (offset, count) = self.page()?;

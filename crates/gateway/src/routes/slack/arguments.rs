@@ -73,9 +73,6 @@ impl Arguments {
         let files = all.get("files").and_then(Value::as_array).into_iter().flatten().take(MAX_FILES + 1);
         let files = files.map(|file| file["id"].as_str().unwrap_or_default().to_owned()).collect();
         let prompts = all.remove("prompts").and_then(|list| serde_json::from_value(list).ok());
-        if let Some(users) = all.get_mut("users").filter(|users| users.is_array()) {
-            *users = users.to_string().into();
-        }
         let scalars = all.into_iter().filter_map(|(key, value)| Some((key, scalar(value)?))).collect();
         drop(content);
         let whole_text = if message.as_ref().is_some_and(|message| message.is_cut) {

@@ -102,6 +102,9 @@ fn entra_patches_members_by_value_and_deletes_people_without_telling_their_group
         found(&format!("id eq {} and members eq {}", group["id"], member["value"])) != json!([])
     };
     assert_eq!([has(&bia), has(&caio)], [false, true]);
+    let all = company.send("POST /.search", &json!({ "startIndex": 3, "count": 2 })).ok();
+    let last = json!([all["totalResults"], all["Resources"][0]["userName"], all["Resources"][1]["id"]]);
+    assert_eq!(last, json!([4, "caio", group["id"]]), "the groups follow the users");
 
     company.call("message", &json!({ "dst": "caio", "message": "This keeps the account." }));
     assert_eq!(company.delete(&users[1]).status, 204);
