@@ -1,6 +1,7 @@
 //! The requests for `/Groups`. Each member is a write of its own, and a repeated request does those that are missing.
 
 use std::collections::BTreeSet;
+use std::time::Duration;
 
 use axum::body::Bytes;
 use axum::http::StatusCode;
@@ -15,6 +16,7 @@ use papo_client::{Answer, Reason, Refusal};
 use papo_protocol::wire::request::{Body, Request};
 use papo_protocol::{GroupId, GroupSource};
 use serde_json::{Value, json};
+use tokio::time::{Instant, sleep_until};
 
 use super::directory::{Directory, failure};
 use super::error::Error;
@@ -28,6 +30,10 @@ use crate::routes::refused::Refused;
 
 /// How many members of one request are changed at once.
 const AT_ONCE: usize = 32;
+/// A broker limits the requests of the gateway's connection, which all callers share. So a long list leaves a third of its default
+/// rate to the others, once it has had this many batches.
+const QUICK_BATCHES: u32 = 12;
+const BATCH_TIME: Duration = Duration::from_millis(100);
 /// A page of groups ends early once it has this many members.
 const PAGE_MEMBERS: usize = 10_000;
 
@@ -207,11 +213,13 @@ impl Groups<'_> {
         // Newcomers go first, so that a private channel has an heir when its owner leaves.
         let mut changes = Vec::from_iter(members);
         changes.sort_by_key(|(_, is_member)| !is_member);
-        for part in changes
-            .chunk_by(|one, other| one.1 == other.1)
-            .flat_map(|alike| alike.chunks(AT_ONCE))
-            .collect::<Vec<_>>()
-        {
+        let parts: Vec<_> =
+            changes.chunk_by(|one, other| one.1 == other.1).flat_map(|alike| alike.chunks(AT_ONCE)).collect();
+        let began = Instant::now();
+        for (part, number) in parts.into_iter().zip(0_u32..) {
+            if number > QUICK_BATCHES {
+                sleep_until(began + BATCH_TIME * (number - QUICK_BATCHES)).await;
+            }
             let writes: Vec<_> =
                 part.iter().map(|(person, is_member)| self.set_member(id, person, *is_member)).collect();
             try_join_all(writes).await?;
