@@ -57,6 +57,7 @@ const CONNECTIONS: usize = 16;
 /// Make a bot's token with `echo papo_$(openssl rand -hex 20)`, and a webhook's with `hook_`.
 ///
 /// Exit codes: 0 done or checked, 1 something cannot be applied, 64 usage, 78 configuration.
+#[allow(rustdoc::broken_intra_doc_links, reason = "the brackets are lists of YAML")]
 #[derive(clap::Parser)]
 #[command(name = "papo apply", version, verbatim_doc_comment)]
 pub(crate) struct Apply {
@@ -84,7 +85,7 @@ pub(crate) struct Apply {
 impl Settings for Apply {}
 
 pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
-    papo_service::run_tool_from(arguments, apply)
+    papo_service::run_tool_from(arguments, |boot| apply(&boot))
 }
 
 impl Chat for Operator {
@@ -95,7 +96,7 @@ impl Chat for Operator {
     }
 }
 
-fn apply(boot: Boot<Apply>) -> Result<(), Failure> {
+fn apply(boot: &Boot<Apply>) -> Result<(), Failure> {
     let settings = &boot.settings;
     let team = settings.read_team()?;
     let addresses = settings.servidores.clone().addresses();

@@ -178,7 +178,7 @@ impl Reader {
     }
 
     fn people(&mut self, words: Option<Vec<Word>>) -> Vec<At<String>> {
-        words.iter().flatten().filter_map(|word| self.person(word)).collect()
+        words.into_iter().flatten().filter_map(|word| self.person(&word)).collect()
     }
 
     fn group_name(&mut self, word: &Word) -> Option<At<String>> {

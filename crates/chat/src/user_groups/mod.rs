@@ -1,6 +1,6 @@
 //! Groups of people that fill channels. A source outside the chat says who is in each: a provider, a directory, a file or a program.
 //!
-//! [`filling`] has the one rule that turns what they say into memberships. It runs inside the entry that changes anything, so no
+//! `filling` has the one rule that turns what they say into memberships. It runs inside the entry that changes anything, so no
 //! crash or lag can leave somebody in a channel without a reason.
 //!
 //! **Keeps** the names and the people of groups, the lists of channels, the ties between groups and channels, and who has left a

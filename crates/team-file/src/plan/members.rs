@@ -71,13 +71,13 @@ impl Planner<'_> {
                 self.note(*line, format!("{text} is not the confirmed address of exactly one account yet"));
             }
             NameUser::Nobody | NameUser::Reserved => {
-                self.note(*line, format!("{text} has no account with a login yet"))
+                self.note(*line, format!("{text} has no account with a login yet"));
             }
             NameUser::Guest => {
-                self.note(*line, format!("{text} is a guest, and guests are added to channels by hand"))
+                self.note(*line, format!("{text} is a guest, and guests are added to channels by hand"));
             }
             NameUser::Hook | NameUser::Handle => {
-                self.refuse(*line, format!("{text} is neither a person nor a bot"))
+                self.refuse(*line, format!("{text} is neither a person nor a bot"));
             }
         }
         None

@@ -102,7 +102,7 @@ impl Planner<'_> {
                 );
             }
             Some(valid) if !valid.declared => {
-                _ = self.step(Phase::Tokens, line, format!("adopt the token of {shown}"), declare)
+                self.step(Phase::Tokens, line, format!("adopt the token of {shown}"), declare);
             }
             Some(_) => {}
         }

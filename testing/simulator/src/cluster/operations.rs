@@ -164,13 +164,14 @@ impl<'a> Author<'a> {
             "any_hour" => *keys = json!({"channel": keys["channel"], "remove": keys["remove"]}),
             "profile_field" => *keys = json!({"field": "title", "value": keys["text"]}),
             "user_group" => {
-                *keys = json!({"id": GroupId::of_directory([7; 16]), "name": "sre", "remove": keys["remove"]})
+                *keys =
+                    json!({"id": GroupId::of_directory([7; 16]), "name": "sre", "remove": keys["remove"]});
             }
             "group_member" => {
-                *keys = json!({"channel": keys["channel"], "user": keys["user"], "remove": keys["remove"]})
+                *keys = json!({"channel": keys["channel"], "user": keys["user"], "remove": keys["remove"]});
             }
             "tie" => {
-                *keys = json!({"channel": keys["channel"], "source": "sso", "group": "sre", "remove": keys["remove"]})
+                *keys = json!({"channel": keys["channel"], "source": "sso", "group": "sre", "remove": keys["remove"]});
             }
             "allow_notify_anyway" => keys["allowed"] = keys["earlier"].clone(),
             "hook_settings" => *keys = json!({"id": keys["id"]}),

@@ -51,7 +51,7 @@ fn step(chat: &mut MemoryChat, now: &mut WallTime, random: &mut fastrand::Rng) {
         "rare" if user != "ana" => match pick(&["directory", "login", "channel", "", "", ""]) {
             "directory" => {
                 _ = by_anybody(chat, &["ana"], "directory_entry")
-                    && by_anybody(chat, &["ana"], "directory_status")
+                    && by_anybody(chat, &["ana"], "directory_status");
             }
             "login" if chat.user(user).is_some() => chat.invite(user, false),
             "channel" => _ = by_anybody(chat, &USERS, "delete_channel"),
