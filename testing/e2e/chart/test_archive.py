@@ -3,7 +3,7 @@
 import unittest
 from typing import Any
 
-from chart import ARCHIVE, BUCKET, Objects, container, environment, render, rendered
+from chart import ARCHIVE, BUCKET, Objects, container, environment, labels, render, rendered
 from test_buckets import added_egress
 
 RESTORE = f"{ARCHIVE},restore.enabled=true"
@@ -68,8 +68,14 @@ class Restore(unittest.TestCase):
             self.assertIs(source["optional"], True)
 
     def test_the_pod_is_the_same_without_hooks_in_an_upgrade_and_with_more_servidores(self) -> None:
-        other = render(RESTORE, "servidor.replicas=5,archive.eraseAfter=7d,archive.enabled=false", more=["--is-upgrade"])
-        self.assertEqual(other.pod("servidor"), rendered(RESTORE).pod("servidor"))
+        settings = (RESTORE, "servidor.replicas=5,archive.eraseAfter=7d,archive.enabled=false")
+        pod = rendered(RESTORE).pod("servidor")
+        self.assertEqual(render(*settings).pod("servidor"), pod)
+
+        without_hooks = render(*settings, more=["--is-upgrade"]).pod("servidor")
+        # Only hooks read this label.
+        labels(without_hooks)["papo/revision"] = labels(pod)["papo/revision"]
+        self.assertEqual(without_hooks, pod)
 
     def test_it_only_reads_a_claim(self) -> None:
         objects = rendered(ON_A_CLAIM)

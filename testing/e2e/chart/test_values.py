@@ -136,8 +136,9 @@ class Values(unittest.TestCase):
 
     def matters(self, path, schema, default):
         given = {path: self.other(path, schema, default)}
-        # Rendering takes time, and neighbours mostly matter in the same scene.
-        for scene, settings in sorted(SCENES.items(), key=lambda item: item[0] != self.latest):
+        # Rendering takes time. A value mostly matters in a scene that sets its block, and in the same one as its neighbour.
+        block = path.rpartition(".")[0]
+        for scene, settings in sorted(SCENES.items(), key=lambda item: (f"{block}." not in str(item[1]), item[0] != self.latest)):
             if scene not in self.rendered:
                 self.rendered[scene] = manifests(*settings)
             try:
