@@ -286,7 +286,7 @@ services:
       PAPO_STATE: /data
       # Whose clock people read: Europe/Lisbon, for instance.
       TZ: ${TZ:-UTC}
-      # It speaks English to people whose system does.
+      # It speaks English to people whose system names another language than Portuguese.
       LANG: ${LANG:-}
     volumes: ["client-keys:/keys:ro", "cliente:/data"]
     tty: true

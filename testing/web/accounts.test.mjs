@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { AuditTrail } from '../../crates/web-app/page/logic/audit.js';
-import audit from '../../crates/web-app/page/texts/audit/en.js';
+import { en } from './texts.mjs';
 import { Session } from './session.mjs';
 import { Shelf } from './stand-ins.mjs';
 
@@ -66,5 +66,6 @@ test('the audit trail goes on through empty pages, and resumes where it has fail
 test('every action of the audit trail has a sentence', () => {
   const source = readFileSync(new URL('../../crates/protocol/src/consequences/audit.rs', import.meta.url), 'utf8');
   const variants = /enum AuditAction \{([^}]*)/.exec(source)[1].match(/(?<=^ +)\w+(?=,$)/gm);
-  assert.deepEqual(Object.keys(audit.actions).sort(), variants.map((name) => name.replace(/\B[A-Z]/g, '_$&').toLowerCase()).sort());
+  assert.deepEqual(Object.keys(en.audit.actions).sort(), variants.map((name) => name.replace(/\B[A-Z]/g, '_$&').toLowerCase()).sort());
+  assert.deepEqual(Object.keys(en.audit.events), Object.keys(en.audit.actions));
 });

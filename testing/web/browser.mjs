@@ -271,7 +271,7 @@ test('a page reloads into another version with its draft and its outbox, even if
   assert.equal(await page.getAttribute('meta[name=papo-version]', 'content'), version);
 
   await page.route('**/version', (route) => route.fulfill({ body: 'another' }));
-  await page.route('**/assets/*.js', (route) => route.fulfill({ status: 404 }), { times: 1 });
+  await page.route('**/assets/app-*.js', (route) => route.fulfill({ status: 404 }), { times: 1 });
   page.once('load', () => (isHeld = false));
   for (const deadline = Date.now() + 60_000; isHeld;) {
     assert.ok(Date.now() < deadline, 'the page does not reload');
@@ -283,7 +283,7 @@ test('a page reloads into another version with its draft and its outbox, even if
   await page.context().close();
 });
 
-for (const locale of Object.keys(LANGUAGES)) {
+for (const locale of ['pt-BR', 'en']) {
   for (const [size, options] of Object.entries({ wide: WIDE, phone: PHONE })) {
     test(`axe finds nothing: ${locale}, ${size}, light and dark`, async (context) => {
       const invitation = `${address}/#convite=${chat.inviteAdmin()}`;

@@ -5,9 +5,6 @@ import { test } from 'node:test';
 import { Client } from '../../crates/web-app/page/logic/client.js';
 import { Diagnosis } from '../../crates/web-app/page/logic/diagnosis.js';
 import { Drawer } from '../../crates/web-app/page/logic/drawer.js';
-import { chooseLanguage } from '../../crates/web-app/page/logic/language.js';
-import en from '../../crates/web-app/page/texts/en.js';
-import pt from '../../crates/web-app/page/texts/pt-BR.js';
 import { Clock, Gateway, Shelf } from './stand-ins.mjs';
 
 /** @param {URL} folder @returns {[string, string][]} the page's source files, each with its text */
@@ -24,16 +21,6 @@ test('the page uses none of the known features that Safari 16.4 lacks', () => {
 
 test('no address of the page begins at the root, so it works under a path', () => {
   for (const [name, text] of sources()) assert.equal(/(fetch\(|replace\(|register\(|url\(|(src|href)"?[:=] ?)['"`]\//.exec(text)?.[0], undefined, name);
-});
-
-test('the language is the first of the whole list that the page has', () => {
-  const lists = [['de-DE', 'de', 'en-US'], ['es', 'PT-pt', 'en'], [null, 'en', 'pt-BR'], ['enm', 'pt'], ['ja'], []];
-  assert.deepEqual(lists.map(chooseLanguage), ['en', 'pt-BR', 'en', 'pt-BR', 'en', 'en']);
-});
-
-test('both languages have the same texts', () => {
-  const shape = (value) => (typeof value === 'object' ? Object.entries(value).sort().map(([key, part]) => [key, key === 'everybody' || shape(part)]) : typeof value);
-  assert.deepEqual(shape(en), shape(pt));
 });
 
 const refuse = () => {

@@ -7,9 +7,8 @@ import { catalogOf } from '../../crates/web-app/page/logic/emoji.js';
 import { reactionIn, withEmoji } from '../../crates/web-app/page/logic/typed/emoji.js';
 import { reminderIn } from '../../crates/web-app/page/logic/typed/reminder.js';
 import { endOf, momentOf } from '../../crates/web-app/page/logic/typed/times.js';
-import en from '../../crates/web-app/page/texts/en.js';
-import pt from '../../crates/web-app/page/texts/pt-BR.js';
 import { randomTexts } from './random-texts.mjs';
+import { LANGUAGES } from './texts.mjs';
 
 process.env.TZ = 'America/New_York';
 /** A Wednesday. The clocks change on the next Sunday. */
@@ -18,7 +17,7 @@ const CATALOG = catalogOf([['🌴', 'palm tree', '', ['palm_tree'], []], ['👍'
 const shown = (time) => time?.toLocaleString('sv').slice(0, 16).replace('2027-', '');
 
 test('each suggested word has its command, and a bot may have any of them', () => {
-  for (const [kind, [word]] of [en, pt].flatMap((t) => Object.entries(t.everyday.commands))) assert.equal(commandIn(word).kind, kind, word);
+  for (const [kind, [word]] of Object.values(LANGUAGES).flatMap((t) => Object.entries(t.everyday.commands))) assert.equal(commandIn(word).kind, kind, word);
   for (const name of Object.values(SHARED_WORDS).join(' ').split(' ')) assert.equal(botCommandIn(`/${name.toUpperCase()} a`)?.name, name);
   for (const text of ['/join a', '/remind me\n/msg ana secret']) assert.equal(botCommandIn(text), undefined, text);
   assert.equal(commandIn('/ remind me to resign').kind, 'unknown');
@@ -26,12 +25,12 @@ test('each suggested word has its command, and a bot may have any of them', () =
 
 test('the help lists every command, and its examples work', () => {
   const kinds = new Set(Object.keys({ ...WORDS, ...SHARED_WORDS }).filter((kind) => kind !== 'secret'));
-  for (const t of [en, pt]) {
+  for (const t of Object.values(LANGUAGES)) {
     const listed = [...Object.values({ ...t.writing.commands, ...t.everyday.commands }), t.keys.close];
     assert.deepEqual(new Set(listed.map(([word]) => commandIn(word).kind)), kinds);
-    for (const [example] of t.keys.examples) assert.ok(kinds.has(commandIn(example).kind), example);
-    for (const [first, hint] of t.keys.times) {
-      for (const time of [first, ...hint.match(/(?<=“)[^”]+/g)]) assert.ok(momentOf(time, NOW, t.locale), time);
+    for (const [example] of Object.values(t.keys.examples)) assert.ok(kinds.has(commandIn(example).kind), example);
+    for (const [first, hint] of Object.values(t.keys.times)) {
+      for (const time of [first, ...hint.match(/[“„«].*?[”“»]/g).map((quoted) => quoted.slice(1, -1).trim())]) assert.ok(momentOf(time, NOW, t.locale), time);
     }
   }
 });

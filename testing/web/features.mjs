@@ -75,6 +75,7 @@ import './stories/commands.mjs';
 import './stories/voice.mjs';
 import './stories/previews.mjs';
 import './stories/mail.mjs';
+import './stories/languages.mjs';
 import './stories/current.mjs';
 // This story stops all servidores for a moment.
 import './stories/health.mjs';

@@ -1,6 +1,6 @@
 /**
- * A new team's first day, in a chat that nobody has used: the main flows of the page. `testing/web/run first-day` starts it in Chromium,
- * `firefox` in Firefox, and `webkit` in WebKitGTK. It uses only what `webkit.mjs` has of Playwright, and none of the page's own words.
+ * A new team's first day, in a chat that nobody has used: the main flows of the page. `testing/web/run first-day` starts it in Chromium and
+ * in German, `firefox` in Firefox, and `webkit` in WebKitGTK. It uses only what `webkit.mjs` has of Playwright.
  */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -15,6 +15,8 @@ import { launchWebKit } from './webkit.mjs';
 const { ENGINE = 'Chromium', SCREENSHOTS } = process.env;
 const LAUNCHERS = { Chromium: launch, Firefox: launchFirefox, WebKit: launchWebKit };
 const axe = readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8');
+/** The other drivers cannot set the browser's language. */
+const BROWSER = ENGINE === 'Chromium' ? { locale: 'de-DE' } : {};
 const MAIN = 'papo-conversation > div';
 const PANEL = 'papo-panel';
 const FIELD = `${MAIN} papo-composer textarea`;
@@ -76,7 +78,7 @@ async function jumpTo(page, name) {
 
 step('the setup link leads to a team, and its invitation to a colleague', async () => {
   const [invitation] = /#convite=\S+/.exec(chat.operate('setup'));
-  ana = await open(browser, `${address}/${invitation}`);
+  ana = await open(browser, `${address}/${invitation}`, BROWSER);
   await ana.fill('[name=user]', 'Ana');
   await ana.fill('[name=password]', 'uma senha comprida');
   await ana.keyboard.press('Enter');
@@ -91,7 +93,8 @@ step('the setup link leads to a team, and its invitation to a colleague', async 
   await say(ana, 'Boas-vindas!');
   await ana.waitForSelector(message('Boas-vindas!'));
 
-  bia = await enter(browser, link, 'Bia');
+  bia = await enter(browser, link, 'Bia', BROWSER);
+  if (BROWSER.locale) await bia.waitForSelector('html[lang=de] papo-sidebar :text-is("Kanäle")');
   await bia.waitForSelector(message('Boas-vindas!'));
   await bia.waitForSelector('[name=team-menu]:has-text("Obras Lima")');
 });

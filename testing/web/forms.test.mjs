@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fieldsOf } from '../../crates/web-app/page/logic/blocks/layout.js';
-import en from '../../crates/web-app/page/texts/en.js';
 import { Session } from './session.mjs';
 import { Shelf } from './stand-ins.mjs';
+import { en } from './texts.mjs';
 
 const input = (block_id) => ({ type: 'input', block_id, label: block_id, element: { type: 'text', action_id: 'text' } });
 const FIRST = { view: 102, revision: 102, root: 102, trigger: 101, bot: 'ci', title: 'Ticket', submit: 'Send', layout: [input('title')] };

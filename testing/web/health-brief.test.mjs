@@ -1,13 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { briefOf } from '../../crates/web-app/page/logic/health-brief.js';
-import english from '../../crates/web-app/page/texts/health/en.js';
-import portuguese from '../../crates/web-app/page/texts/health/pt-BR.js';
+import { en, pt } from './texts.mjs';
 
 test('the line about a problem never ends inside a quotation', () => {
   const reason = 'error: “refused” (111): try later';
-  assert.equal(briefOf(english.problems.mail({ reason })), 'Mails are not getting out');
-  assert.equal(briefOf(portuguese.problems.mail({ reason })), 'Os e-mails não estão saindo');
-  assert.equal(briefOf(english.problems.missing({ servidor: 'servidor-3' })), 'servidor-3 does not answer');
+  assert.equal(briefOf(en.health.problems.mail({ reason })), 'Mails are not getting out');
+  assert.equal(briefOf(pt.health.problems.mail({ reason })), 'Os e-mails não estão saindo');
+  assert.equal(briefOf(en.health.problems.missing({ servidor: 'servidor-3' })), 'servidor-3 does not answer');
   assert.equal(briefOf(`The archiver reports “${reason}”: read its log.`), `The archiver reports “${reason}”`);
 });

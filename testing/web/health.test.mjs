@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { setImmediate as turn } from 'node:timers/promises';
 import { Health } from '../../crates/web-app/page/logic/health.js';
-import texts from '../../crates/web-app/page/texts/health/en.js';
+import { en } from './texts.mjs';
 import { Clock } from './stand-ins.mjs';
 
 const MISSING = { kind: 'missing', servidor: 'servidor-3' };
@@ -95,8 +95,8 @@ function variants(path, name) {
 }
 
 test('every kind and flaw in the help of `papo status` has a sentence', () => {
-  assert.deepEqual([...Object.keys(texts.problems), 'archive'].sort(), namesInHelp('Kinds of problems'));
-  assert.deepEqual(Object.keys(texts.flaws).sort(), namesInHelp('Flaws'));
+  assert.deepEqual([...Object.keys(en.health.problems), 'archive'].sort(), namesInHelp('Kinds of problems'));
+  assert.deepEqual(Object.keys(en.health.flaws).sort(), namesInHelp('Flaws'));
 });
 
 test('the help of `papo status` lists every problem, flaw and note', () => {

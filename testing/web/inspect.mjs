@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { PHONE, require, WIDE } from './people.mjs';
 
-const { SCREENSHOTS } = process.env;
+const { LONG_TEXTS, SCREENSHOTS } = process.env;
 const axe = readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8');
 
 /** Runs in the page. Axe takes many turns, and may stumble over what is redrawn meanwhile, so it then looks again. */
@@ -19,8 +19,22 @@ export async function findViolations() {
   }
 }
 
+/** Runs in the page. The texts that run out of their control, or out of the screen where nothing scrolls to them. */
+export function findCutTexts() {
+  const scrolls = (element) => !!element && (/auto|scroll/.test(getComputedStyle(element).overflowX) && element.matches('nav, pre, [role=tablist], .scrolls') || scrolls(element.parentElement));
+  const isCut = (element) => {
+    const { left, right, width } = element.getBoundingClientRect();
+    if (width <= 1 || !element.checkVisibility({ visibilityProperty: true, opacityProperty: true })) return false;
+    const runsOut = element.clientWidth > 0 && element.scrollWidth > element.clientWidth + 1 && getComputedStyle(element).textOverflow !== 'ellipsis';
+    return runsOut || ((left < -1 || right > innerWidth + 1) && !scrolls(element));
+  };
+  const candidates = document.querySelectorAll('a, button, dt, h1, h2, h3, label, legend, p, select, summary, th');
+  return [...candidates].filter((element) => element.innerText?.trim() && isCut(element)).map(({ innerText }) => innerText.slice(0, 60));
+}
+
 /** Fails if axe finds anything, in light or dark, or if the page is wider than the screen. @param {object} page @param {string} name */
 export async function inspect(page, name) {
+  if (LONG_TEXTS) for (const text of await page.evaluate(findCutTexts)) console.log(`${name} cuts off: ${JSON.stringify(text)}`);
   // The debugger may run what the content security policy forbids.
   const debug = await page.context().newCDPSession(page);
   await debug.send('Runtime.evaluate', { expression: axe });

@@ -25,10 +25,10 @@ test('no address is cut, whatever surrounds it', () => {
 });
 
 test('the language of mails is stored if there is none, and when it changes on this device', async () => {
-  const stored = async (shelf, language, state) => {
+  const stored = async (shelf, language, state, cluster_version = 5) => {
     const session = await Session.open(shelf);
     session.client.mail.language = language;
-    await session.answer('features', { cluster_version: 5 });
+    await session.answer('features', { cluster_version });
     await session.answer('own_mail', state);
     return session.open('mail_choices')[0]?.language;
   };
@@ -37,4 +37,6 @@ test('the language of mails is stored if there is none, and when it changes on t
   assert.equal(await stored(new Shelf(), 'pt', { enabled: true }), 'pt');
   assert.equal(await stored(shelf, 'pt', { enabled: true, language: 'en' }), undefined);
   assert.equal(await stored(shelf, 'en', { enabled: true, language: 'pt' }), 'en');
+  assert.equal(await stored(shelf, 'de', { enabled: true, language: 'en' }), undefined, 'German waits for the upgrade');
+  assert.equal(await stored(shelf, 'de', { enabled: true, language: 'en' }, 6), 'de');
 });

@@ -2,16 +2,16 @@
 import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
 import { setTimeout as pause } from 'node:timers/promises';
-import en from '../../crates/web-app/page/texts/en.js';
-import pt from '../../crates/web-app/page/texts/pt-BR.js';
+import { LANGUAGES, lengthenTexts } from './texts.mjs';
 
-const { PACKAGES, CHROMIUM } = process.env;
+export { LANGUAGES };
+
+const { PACKAGES, CHROMIUM, LONG_TEXTS } = process.env;
 export const require = createRequire(`${PACKAGES}/node_modules/`);
 const { chromium } = require('playwright-core');
 
 export const WIDE = { viewport: { width: 1280, height: 800 } };
 export const PHONE = { viewport: { width: 390, height: 844 }, deviceScaleFactor: 2, hasTouch: true, isMobile: true };
-export const LANGUAGES = { 'pt-BR': pt, en };
 
 /** Repeats a check until it no longer throws. If it never holds, the test fails with its last error. @param {() => any} check */
 export async function eventually(check) {
@@ -61,6 +61,7 @@ function tapSingly(page) {
 /** Opens a browser of its own at an address of the chat. An error of the page's fails the test. */
 export async function open(browser, address, options) {
   const context = await browser.newContext({ locale: 'pt-BR', ...WIDE, ...options });
+  if (LONG_TEXTS) await context.addInitScript(lengthenTexts);
   const page = await context.newPage();
   page.on('pageerror', (error) => assert.fail(error));
   tapSingly(page);

@@ -2,10 +2,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setImmediate as turn } from 'node:timers/promises';
-import { isVoiceMessage, summaryOf } from '../../crates/web-app/page/logic/files/display.js';
+import { isVoiceMessage, summaryOf, voiceName } from '../../crates/web-app/page/logic/files/display.js';
 import { Recording, RESERVE } from '../../crates/web-app/page/logic/files/recording.js';
-import english from '../../crates/web-app/page/texts/voice/en.js';
-import portuguese from '../../crates/web-app/page/texts/voice/pt-BR.js';
+import { LANGUAGES } from './texts.mjs';
 
 /** Records in a browser that claims MP4 and WebM. `deliver` returns the bytes of one, or nothing if its encoder fails. */
 function record(deliver) {
@@ -60,6 +59,6 @@ test('a recording ends before it is too large, and keeps its sound', async () =>
 });
 
 test('a voice message is known by its name in both languages, and other sounds are files', () => {
-  for (const { name } of [english, portuguese]) assert.equal(summaryOf('', [{ name: `${name} 2030-01-07 09.05.weba` }]), `🎤 ${name}`);
+  for (const name of Object.keys(LANGUAGES).map(voiceName)) assert.equal(summaryOf('', [{ name: `${name} 2030-01-07 09.05.weba` }]), `🎤 ${name}`);
   for (const name of ['Meeting 2030-01-07 09.05.m4a', 'Voice message 2030-01-07 09.05.exe']) assert.ok(!isVoiceMessage({ name }), name);
 });

@@ -3,9 +3,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { nextTime, timingOf } from '../../crates/web-app/page/logic/scheduled/recurrence.js';
 import { reminderIn } from '../../crates/web-app/page/logic/typed/reminder.js';
-import en from '../../crates/web-app/page/texts/en.js';
 import { Session } from './session.mjs';
 import { Clock, Shelf } from './stand-ins.mjs';
+import { en } from './texts.mjs';
 
 process.env.TZ = 'America/New_York';
 /** A Wednesday. The clocks change on the next Sunday. */
@@ -92,7 +92,7 @@ test('a refused rule is reported', async () => {
   session.client.say('#geral', 'bom dia', undefined, [], false, { at, repeat: MONDAYS });
   await session.answer('schedule', { ...STORED, index: 101 });
   await session.answer('repeat', { event: 'answer', outcome: 'refused', reason: 'cannot_repeat' });
-  assert.deepEqual(notices, [`${en.repeats.notSet} ${en.repeats.refusals.cannot_repeat}`]);
+  assert.deepEqual(notices, [`${en.repeats.notSet} ${en.errors.cannot_repeat}`]);
 });
 
 test('a reminder keeps its rule when it is snoozed, and loses it only on request', async () => {

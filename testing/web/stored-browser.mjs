@@ -2,6 +2,7 @@
 import { File } from 'node:buffer';
 import { readFileSync } from 'node:fs';
 import { Shelf } from './stand-ins.mjs';
+import './texts.mjs';
 
 export const USER = 'paula';
 
@@ -64,7 +65,7 @@ export function cachesOf(stored) {
 
 /** Sets the globals that the page's modules read when they are loaded. @param {Shelf} localStorage @param {object} [more] */
 export function installBrowser(localStorage, more) {
-  const globals = { window: { localStorage }, location: new URL('http://localhost/'), navigator: { languages: [] }, addEventListener() {}, ...more };
+  const globals = { window: { localStorage, papoTexts: globalThis.papoTexts }, location: new URL('http://localhost/'), navigator: { languages: [] }, addEventListener() {}, ...more };
   // Newer versions of Node have a `navigator` that cannot be assigned to.
   for (const [name, value] of Object.entries(globals)) Object.defineProperty(globalThis, name, { value });
 }

@@ -5,9 +5,9 @@ import { ofHappening } from '../../crates/web-app/page/logic/entry.js';
 import { rowsOf, rowStarts } from '../../crates/web-app/page/logic/rows.js';
 import { splitStatus } from '../../crates/web-app/page/logic/status.js';
 import { titleOf } from '../../crates/web-app/page/logic/store.js';
-import en from '../../crates/web-app/page/texts/en.js';
 import { counted, posted } from './events.mjs';
 import { Session } from './session.mjs';
+import { en } from './texts.mjs';
 
 const timestamp = new Date(1_000_000).toISOString();
 const said = (index, keys) => posted({ index, from: 'caio', channel: 'geral', text: `text ${index}`, timestamp, ...keys });

@@ -1,6 +1,6 @@
 /** A page without a browser that uploads files. */
 import { PART } from '../../crates/web-app/page/logic/files/transfer.js';
-import en from '../../crates/web-app/page/texts/en.js';
+import { en } from './texts.mjs';
 import { Session } from './session.mjs';
 import { Shelf } from './stand-ins.mjs';
 

@@ -55,7 +55,7 @@ test('dates have the words of the page, and the order and the clock of the regio
     ['en', 'en-US de', /^March 4.* 4:33\sPM$/], ['en', 'en-GB', /^4 March.* 16:33$/], ['en', 'en en-GB', /^4 March.* 16:33$/],
     ['en', 'de-DE de en-US en', /^4 March.* 16:33$/], ['en', 'pt-BR', /^4 March.* 16:33$/], ['en', 'en-BR', /^4 March.* 16:33$/],
     ['en', 'ja', /^March 4.* 16:33$/], ['en', 'th', /^4 March 2026/], ['en', 'C en_GB.UTF-8', /16:33$/], ['en', '', /PM$/],
-    ['pt-BR', 'en-US', /^4 de março.* 16:33$/],
+    ['pt-BR', 'en-US', /^4 de março.* 16:33$/], ['de', 'en-US', /^4\. März.* 16:33$/], ['es', 'es-US', /^4 de marzo.* 4:33/],
   ]) assert.match(date.toLocaleString(chooseLocale(language, wanted.split(' ')), { dateStyle: 'long', timeStyle: 'short' }), expected, wanted);
   assert.equal(chooseLocale('pt-BR', ['fr', 'pt-PT']), 'pt-PT');
   for (const locale of ['en', 'en-AU', 'en-CA']) assert.equal(withoutDayPeriod(new Intl.DateTimeFormat(locale, { timeStyle: 'short' }), date), '4:33');

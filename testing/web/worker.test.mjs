@@ -46,7 +46,7 @@ class Browser {
   opened = [];
   chat = new Chat();
   permission = 'granted';
-  subscriber = { user: 'ana', language: 'pt-BR' };
+  subscriber = { user: 'ana', language: 'pt-BR', unreadable: 'Há uma mensagem nova.' };
   /** The key for which it has a subscription. */
   key;
   #stored = new Map();
@@ -96,7 +96,7 @@ class Browser {
       Notification: { permission: this.permission, prototype: this.hasRenotify ? { renotify: false } : {} },
       WebSocket: new Proxy(class {}, { construct: (_, [address]) => this.chat.connect(address) }),
       setTimeout: setImmediate, crypto: { randomUUID },
-      caches: { open, match }, navigator: { language: 'en-GB' }, console: { warn() {} }, Response, URL,
+      caches: { open, match }, console: { warn() {} }, Response, URL,
     });
     return (name, event) => new Promise((resolve) => listeners[name]({ ...event, waitUntil: resolve }));
   }
@@ -209,7 +209,7 @@ test('a damaged push still shows a notification, which leads nowhere but to the 
     await dispatch('notificationclick', { notification: browser.shown.at(-1) });
     assert.ok(browser.opened.at(-1).startsWith(`${ROOT}#/`), browser.opened.at(-1));
   }
-  assert.equal(browser.rings[0], 'There is a new message.');
+  assert.equal(browser.rings[0], 'Há uma mensagem nova.');
 });
 
 test('two chats on one origin keep their notifications apart, and a click leads to the right one', async () => {

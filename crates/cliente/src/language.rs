@@ -1,4 +1,4 @@
-//! The language of all texts: Portuguese, or English for people whose system speaks it.
+//! The language of all texts: Portuguese, or English for people whose system speaks another language.
 //!
 //! Each text stands in the code in both languages, side by side: in [`say!`] if it contains values, otherwise in a [`Both`].
 
@@ -46,15 +46,19 @@ impl Language {
     fn of(variable: impl Fn(&str) -> Option<String>) -> Self {
         let set = |name| variable(name).filter(|locale| !locale.is_empty());
         let locale = ["LC_ALL", "LC_MESSAGES", "LANG"].into_iter().find_map(set);
-        let Some(locale) = locale else { return Self::default() };
+        // `C`, `POSIX` and `UTF-8` name no language.
+        let Some(locale) = locale.filter(|it| it.starts_with(|first: char| first.is_ascii_lowercase()))
+        else {
+            return Self::default();
+        };
         // Somebody whose first language is neither of ours may list further ones, as for gettext.
-        let others = variable("LANGUAGE").filter(|_| !locale.starts_with(['C', 'P'])).unwrap_or_default();
+        let others = variable("LANGUAGE").unwrap_or_default();
         let known = |locale: &str| match locale.get(..2)? {
             "en" => Some(Self::En),
             "pt" => Some(Self::Pt),
             _ => None,
         };
-        known(&locale).or_else(|| others.split(':').find_map(known)).unwrap_or_default()
+        known(&locale).or_else(|| others.split(':').find_map(known)).unwrap_or(Self::En)
     }
 }
 
@@ -73,10 +77,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn english_is_spoken_where_the_system_speaks_it() {
+    fn english_is_spoken_where_the_system_names_another_language_than_portuguese() {
         for (variables, language) in [
             (&[][..], Language::Pt),
             (&[("LANG", "en_US.UTF-8")][..], Language::En),
+            (&[("LANG", "de_DE.UTF-8")][..], Language::En),
+            (&[("LANG", "es_ES.UTF-8"), ("LANGUAGE", "es:pt")][..], Language::Pt),
+            (&[("LC_ALL", "POSIX"), ("LANG", "de_DE.UTF-8")][..], Language::Pt),
             (&[("LANG", "C.UTF-8"), ("LANGUAGE", "en")][..], Language::Pt),
             (&[("LANG", "de_DE.UTF-8"), ("LANGUAGE", "de:en_GB:pt")][..], Language::En),
             (&[("LANG", "pt_BR.UTF-8"), ("LANGUAGE", "en")][..], Language::Pt),

@@ -76,7 +76,7 @@ pub(crate) struct ClienteSettings {
     /// Its container keeps no log, so the client need not warn of one, and may show new tokens
     #[arg(long)]
     pub(crate) unlogged: bool,
-    /// Language of its texts [default: the first of the two in $LANG and $LANGUAGE, otherwise Portuguese]
+    /// Language of its texts [default: Portuguese, but English if $LANG names another language]
     #[arg(long, value_enum, value_name = "LANGUAGE")]
     pub(crate) language: Option<Language>,
     /// Print one JSON object per line instead of text (see below), even at a terminal

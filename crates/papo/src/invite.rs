@@ -56,9 +56,9 @@ pub(crate) struct Invite {
     /// used yet or was reactivated. With --all, people whose invitation waits or was sent are left out
     #[arg(long, conflicts_with = "admin")]
     mail: bool,
-    /// The language of these mails [default: both]
-    #[arg(long, value_name = "LANGUAGE", value_parser = ["pt", "en"], requires = "mail")]
-    mail_language: Option<String>,
+    /// The language of these mails [default: Portuguese and English]
+    #[arg(long, value_name = "LANGUAGE", value_parser = mail::languages(), requires = "mail")]
+    mail_language: Option<MailLanguage>,
     #[command(flatten)]
     servidores: Servidores,
 }
@@ -75,9 +75,7 @@ fn invite(boot: Boot<Invite>) -> Result<(), Failure> {
         if name.is_none() && !all {
             return Err(Failure::usage("--mail needs an address, the name of an account, or --all"));
         }
-        let language =
-            mail_language.map(|it| if it == "pt" { MailLanguage::Portuguese } else { MailLanguage::English });
-        return mail::invite(Operator::new(&boot.context, servidores)?, name.as_deref(), language);
+        return mail::invite(Operator::new(&boot.context, servidores)?, name.as_deref(), mail_language);
     }
     if all {
         return all::invite(&boot.context, servidores, page_url.as_deref());

@@ -34,6 +34,7 @@ mod handles;
 pub mod hash;
 mod history;
 pub mod invitations;
+mod language;
 pub mod log;
 pub mod logins;
 pub mod mail;
@@ -96,8 +97,8 @@ pub use files::{
 };
 pub use invitations::codes::{INVITATION_LIFETIME, InvitationGrant};
 pub use invitations::setup_links::is_setup_link;
+pub use language::{BaseLanguage, InvalidLanguage, MailLanguage};
 pub use log::RequestKey;
-pub use mail::MailLanguage;
 pub use matching::identify::Doubt;
 pub use message_link::MessageLink;
 pub use messages::control::{Confirmation, Control, MenuOption};

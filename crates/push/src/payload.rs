@@ -3,6 +3,7 @@
 use http::Uri;
 use papo_chat::{Notification, Route};
 use papo_markup::Node;
+use papo_texts::Language;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::json;
 use unicode_segmentation::UnicodeSegmentation;
@@ -45,6 +46,7 @@ pub(crate) fn route(notification: &Notification) -> String {
 
 /// Returns the JSON for one browser, of at most [`MAX_PAYLOAD`] bytes; `None` if the addresses alone are longer.
 pub fn payload(notification: &Notification, page: &str, language: &str) -> Option<String> {
+    let language = Language::closest_to(language);
     let route = route(notification);
     let mut text = String::new();
     flatten(&papo_markup::parse(&notification.text, |_| None), &mut text);
@@ -57,8 +59,8 @@ pub fn payload(notification: &Notification, page: &str, language: &str) -> Optio
         Route::SignIn => data["sign_in"] = true.into(),
         Route::Channel(_) | Route::Private(_) => {}
     }
-    let (title, text) = fixed_text(&notification.route, language)
-        .map_or((&*notification.title, &*text), |text| ("Papo", text));
+    let (title, text) = fixed_text(&notification.route)
+        .map_or((&*notification.title, text), |id| ("Papo", language.say(id, &[])));
     // Escapes make the size hard to predict.
     (0..5).find_map(|halvings| {
         let json = json!({
@@ -70,7 +72,7 @@ pub fn payload(notification: &Notification, page: &str, language: &str) -> Optio
                 "body": shorten(text.trim(), MAX_BODY >> halvings),
                 "navigate": format!("{page}{route}"),
                 "tag": route,
-                "lang": language,
+                "lang": language.tag(),
                 "data": data,
             },
         });
@@ -78,29 +80,23 @@ pub fn payload(notification: &Notification, page: &str, language: &str) -> Optio
     })
 }
 
-/// What a push without a message says.
-fn fixed_text(route: &Route, language: &str) -> Option<&'static str> {
-    let (english, portuguese) = match route {
-        Route::Test => (
-            "This is a test. Pushes reach this device.",
-            "Isto é um teste. As notificações chegam a este aparelho.",
-        ),
-        Route::SignIn => ("Sign in to read a new message.", "Entre para ler uma nova mensagem."),
-        Route::Channel(_) | Route::Private(_) | Route::Reminder { .. } | Route::LateMention { .. } => {
-            return None;
-        }
-    };
-    Some(if language.starts_with("pt") { portuguese } else { english })
+/// The id of what a push without a message says.
+const fn fixed_text(route: &Route) -> Option<&'static str> {
+    match route {
+        Route::Test => Some("push-test"),
+        Route::SignIn => Some("push-signIn"),
+        Route::Channel(_) | Route::Private(_) | Route::Reminder { .. } | Route::LateMention { .. } => None,
+    }
 }
 
 /// Puts a word in place of the address that ends a forward. The original stays out, since a push cannot be taken back.
-fn name_forward(text: &mut String, language: &str) {
+fn name_forward(text: &mut String, language: &Language) {
     let last = text.trim_end().rfind('\n').map_or(0, |end| end + 1);
     if text[last..]
         .strip_prefix("↪ ")
         .is_some_and(|address| address.contains("#/m/") && !address.contains(' '))
     {
-        text.replace_range(last.., if language.starts_with("pt") { "↪ Encaminhada" } else { "↪ Forwarded" });
+        text.replace_range(last.., &format!("↪ {}", language.say("push-forwarded", &[])));
     }
 }
 

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::marker::PhantomData;
 
-use papo_protocol::{MailLanguage, RegistrationRule};
+use papo_protocol::{BaseLanguage, RegistrationRule};
 use serde::de::{Error, MapAccess, Unexpected, Visitor};
 use serde::{Deserialize, Deserializer};
 use serde_saphyr::{Error as YamlError, MessageFormatter, Spanned, UserMessageFormatter};
@@ -53,7 +53,7 @@ pub(crate) struct Webhook {
     pub(crate) token: Option<Spanned<Token>>,
     pub(crate) notify: Option<Vec<Word>>,
     pub(crate) expect_every: Option<Spanned<Limit>>,
-    pub(crate) language: Option<MailLanguage>,
+    pub(crate) language: Option<BaseLanguage>,
 }
 
 #[derive(Deserialize)]

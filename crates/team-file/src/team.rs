@@ -9,7 +9,7 @@ use papo_protocol::wire::check::{self, Origin};
 use papo_protocol::wire::names;
 use papo_protocol::wire::text::check_message;
 use papo_protocol::{
-    GroupId, GroupSource, HOOK_PREFIX, MailLanguage, Operation, RegistrationRule, TOKEN_PREFIX,
+    BaseLanguage, GroupId, GroupSource, HOOK_PREFIX, Operation, RegistrationRule, TOKEN_PREFIX,
     check_group_name,
 };
 use serde_saphyr::Spanned;
@@ -75,7 +75,7 @@ pub(crate) struct Webhook {
     pub(crate) token: Token,
     pub(crate) notify: Option<Vec<At<String>>>,
     pub(crate) expect_every: Setting<u32>,
-    pub(crate) language: Option<MailLanguage>,
+    pub(crate) language: Option<BaseLanguage>,
 }
 
 impl Team {

@@ -1,6 +1,7 @@
 //! Prepares the page for `src/lib.rs`: joins its scripts and its styles, names both by their content, and compresses every file.
 
 mod bundle;
+mod languages;
 mod minify;
 
 use std::collections::BTreeMap;
@@ -14,6 +15,7 @@ use flate2::Compression;
 use flate2::write::GzEncoder;
 use sha2::{Digest, Sha256};
 
+use self::languages::Languages;
 use self::minify::minify;
 
 /// The folder of the sources, relative to this crate.
@@ -76,10 +78,14 @@ fn build() -> Result<(), Box<dyn Error>> {
     let style = minify(&STYLES.into_iter().map(text).collect::<Result<String, _>>()?);
     let script_path = format!("assets/app-{}.js", hash(&script));
     let style_path = format!("assets/style-{}.css", hash(&style));
-    let version = hash(files.values().map(hash).collect::<String>() + &script_path + &style_path);
+    let languages = Languages::compile()?;
+    let links = languages.links();
+    let version = hash(files.values().map(hash).collect::<String>() + &script_path + &style_path + &links);
     // Browsers install a worker whose text has changed, and only then does Chromium compile the page's script in advance.
     let worker = format!("{}$run();\n// {version}\n", join(WORKER)?);
-    let index = text("index.html")?
+    let index = languages::with_splash(text("index.html")?)
+        .replace("{texts}", &links)
+        .replace("{language}", &format!("{{\n{}$run();\n}}", join("choose-language.js")?))
         .replace("{version}", &version)
         .replace("{script}", &script_path)
         .replace("{style}", &style_path)
@@ -97,7 +103,9 @@ fn build() -> Result<(), Box<dyn Error>> {
         ("index.html".to_owned(), index),
         (WORKER.to_owned(), worker),
     ];
-    files.extend(built.map(|(path, text)| (path, text.into_bytes())));
+    files.extend(
+        built.into_iter().chain(languages.into_files()).map(|(path, text)| (path, text.into_bytes())),
+    );
     write_table(&files)
 }
 

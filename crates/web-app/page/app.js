@@ -2,7 +2,7 @@
  * The page of Papo. This crate's build joins these modules, and `build/bundle.rs` says which imports and exports they may use.
  *
  * `logic/` has the page's state and behaviour. It needs no browser, and is tested in Node (`testing/web`). `elements/` displays it with
- * custom elements. `texts/` has all texts that users read, in each language.
+ * custom elements. The texts that users read are in `crates/texts/languages`.
  */
 import { ChatPage } from './elements/chat-page.js';
 import { requiredSetup } from './elements/factor-setup.js';

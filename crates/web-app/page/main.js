@@ -5,6 +5,9 @@
 const KEY = 'papo-failed-loads';
 /** The pause between two attempts begins at a second, and doubles so many times. */
 const MOST_DOUBLINGS = 5;
+const { trustedTypes } = /** @type {any} */ (window);
+/** The content security policy requires a trusted type for the address of a script. */
+const policy = trustedTypes && trustedTypes.createPolicy('loader', { createScriptURL: String });
 
 /** Shows one of the explanations in index.html. @param {string} cause */
 function explain(cause) {
@@ -37,28 +40,29 @@ function retry(address) {
 
 /**
  * Runs a classic script. Chromium compiles such a script when the worker first keeps it, but no module.
- * @param {string} address @param {(hasRun: boolean) => void} done
+ * @param {string} address @param {() => void} done is called if it has run
  */
 function run(address, done) {
-  const { trustedTypes } = /** @type {any} */ (window);
   const script = document.createElement('script');
   let hasThrown = false;
   addEventListener('error', ({ filename }) => filename === address && (hasThrown = true));
-  script.onload = () => done(!hasThrown);
-  script.onerror = () => done(false);
-  // The content security policy requires a trusted type for the address.
-  script.src = trustedTypes ? trustedTypes.createPolicy('loader', { createScriptURL: () => address }).createScriptURL('') : address;
+  script.onload = () => (hasThrown ? retry(address) : done());
+  script.onerror = () => retry(address);
+  script.src = policy ? policy.createScriptURL(address) : address;
   document.head.append(script);
 }
 
-/** Runs the page's script, unless its styles are missing. */
+/** Runs the page's texts and its script, unless its styles are missing. */
 function load() {
-  const [script, style] = ['preload', 'stylesheet'].map((rel) => /** @type {HTMLLinkElement} */ (document.querySelector(`link[rel=${rel}]`)));
+  const [style, texts, app] = ['style', 'texts', 'app'].map((id) => /** @type {HTMLLinkElement} */ (document.getElementById(id)).href);
   // Browsers differ in what they tell about a sheet that has failed, so this looks for one of its colours.
-  if (!getComputedStyle(document.documentElement).getPropertyValue('--muted')) return retry(style.href);
-  run(script.href, (hasRun) => (hasRun ? count(false) : retry(script.href)));
+  if (!getComputedStyle(document.documentElement).getPropertyValue('--muted')) return retry(style);
+  run(texts, () => run(app, () => count(false)));
 }
 
+document.querySelectorAll('.splash p').forEach((text) => {
+  if (text.getAttribute('lang') !== document.documentElement.lang) text.remove();
+});
 if (!('HTMLDialogElement' in window && 'findLast' in Array.prototype && 'ariaLabel' in Element.prototype && 'WebSocket' in window)) {
   explain('old');
 } else {

@@ -21,6 +21,8 @@ const PAGE = new URL('.', location.href);
 const RENEWAL = 3600_000;
 /** How long a logout waits for the browser's push service, in milliseconds. */
 const LOGOUT_PATIENCE = 2000;
+/** How long the worker's start waits for a cache that may hang, in milliseconds. */
+const NOTE_PATIENCE = 2000;
 /** The cache in which the worker lists the messages that have rung. */
 const RUNG_BY_WORKER = `papo-rung:${PAGE.href}`;
 
@@ -56,6 +58,7 @@ const WORKER = /** @type {any} */ (window).trustedTypes?.createPolicy('papo', { 
  */
 function registration() {
   registering ??= (async () => {
+    await within(noteForWorker('language', language), NOTE_PATIENCE);
     const found = await navigator.serviceWorker?.register(WORKER);
     const starting = found?.installing ?? found?.waiting;
     while (starting && !found.active && starting.state !== 'redundant') {
@@ -196,16 +199,19 @@ async function close(isObsolete) {
 /** Deletes the lists of messages that have rung. @returns {Promise<unknown>} */
 const forgetRung = async () => Promise.allSettled([rung.clear(), window.caches?.delete(RUNG_BY_WORKER)]);
 
-/** The worker cannot read the page's storage, so this goes into a cache. @param {object} [subscriber] @returns {Promise<void>} */
-async function setSubscriber(subscriber) {
-  const name = `papo-subscriber:${PAGE.href}`;
+/** The worker cannot read the page's storage, so this goes into a cache. @param {string} subject @param {string} [note] @returns {Promise<void>} */
+async function noteForWorker(subject, note) {
+  const name = `papo-${subject}:${PAGE.href}`;
   try {
-    if (subscriber) await (await caches.open(name)).put(PAGE, new Response(JSON.stringify(subscriber)));
+    if (note) await (await caches.open(name)).put(PAGE, new Response(note));
     else await caches.delete(name);
   } catch {
-    // Without storage, only an open page renews the subscription.
+    // Without storage, the worker keeps no page, and only an open one renews the subscription.
   }
 }
+
+/** @param {object} [subscriber] @returns {Promise<void>} */
+const setSubscriber = (subscriber) => noteForWorker('subscriber', subscriber && JSON.stringify({ ...subscriber, unreadable: t.notifications.unreadablePush }));
 
 /** The session of single sign-on in which this browser has subscribed, if any. @returns {string | undefined} */
 export const subscribedSession = () => memory.get('subscription')?.session;

@@ -1,12 +1,11 @@
-import { chooseLanguage, chooseLocale } from './logic/language.js';
+import { chooseLocale } from './logic/language.js';
+import { textsOf } from './logic/texts.js';
 import { browserShelf, scope } from './storage.js';
-import en from './texts/en.js';
-import pt from './texts/pt-BR.js';
 
 /** The settings of this browser. They are shared by all users and survive a logout. */
 const KEY = `papo${scope}-settings`;
 
-/** @typedef {{language?: import('./logic/language.js').Language, theme?: 'light' | 'dark', rows?: 'compact', isSilent?: boolean}} Settings */
+/** @typedef {{language?: string, theme?: 'light' | 'dark', rows?: 'compact', isSilent?: boolean}} Settings */
 
 /** @returns {Settings} */
 function load() {
@@ -20,11 +19,17 @@ function load() {
 
 export const settings = load();
 
+/** The loader has run the texts that choose-language.js has asked for. @type {import('./logic/texts.js').Catalogue} */
+const catalogue = /** @type {any} */ (window).papoTexts;
+
 /** The language of the page: the chosen one, or else what the browser asks for. */
-export const language = chooseLanguage([new URLSearchParams(location.search).get('lang'), settings.language, ...navigator.languages, navigator.language]);
+export const language = catalogue.language;
+
+/** The page's languages, each with its own name. */
+export const LANGUAGES = catalogue.languages;
 
 /** All texts of the page, and the locale of its dates and times. */
-export const t = { ...language === 'en' ? en : pt, locale: chooseLocale(language, [...navigator.languages, navigator.language]) };
+export const t = textsOf(catalogue, chooseLocale(language, [...navigator.languages, navigator.language]));
 
 /** @param {Settings} changes @returns {boolean} whether they are stored. If not, they last until the page is closed. */
 export function change(changes) {

@@ -71,7 +71,7 @@ for (const [n, options] of SCREENS.entries()) {
     await gone(admin, message('Compre já'));
 
     await go(admin, '#/auditoria');
-    const did = (action) => `${boss} ${t.audit.actions[action][1]({ user })}`;
+    const did = (action) => `${boss} ${t.audit.events[action]({ user })}`;
     if (options.isMobile) await admin.click('[name=show-filters]');
     await admin.fill('[name=actor]', boss);
     await admin.fill('[name=person]', user);

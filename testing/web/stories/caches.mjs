@@ -5,7 +5,7 @@ import { createServer, request as forward } from 'node:http';
 import { connect } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import { test } from 'node:test';
-import { eventually, fetched, go, logIn, open, say, settled } from '../people.mjs';
+import { eventually, fetched, go, LANGUAGES, logIn, open, say, settled } from '../people.mjs';
 import { address, arrive, browser } from '../stage.mjs';
 
 /** As over plain HTTP. kept-page.mjs has the stories with the worker. */
@@ -57,7 +57,7 @@ const hurry = (page, check) => eventually(async () => {
 test('only addresses that name their content last, and only those who ask get gzip', async () => {
   const get = (path, headers) => fetch(`${address}/${path}`, { headers });
   const assets = (await (await get('')).text()).match(ASSET);
-  assert.equal(assets.length, 2);
+  assert.equal(assets.length, 2 + Object.keys(LANGUAGES).length);
   for (const path of [...assets, '', 'worker.js', 'emoji.json']) {
     const [plain, gzip] = [await get(path, { 'accept-encoding': 'identity' }), await get(path, { 'accept-encoding': 'gzip' })];
     const known = await get(path, { 'if-none-match': gzip.headers.get('etag') });
@@ -89,7 +89,7 @@ test('without the worker, a later visit fetches no file, and an upgrade still re
 
   await hurry(page, async () => assert.equal(await page.getAttribute('meta[name=papo-version]', 'content'), 'next'));
   await settled(page, 'de antes');
-  assert.equal(new Set(cdn.requests.filter((path) => path.startsWith('/assets/next-'))).size, 2);
+  assert.equal(new Set(cdn.requests.filter((path) => path.startsWith('/assets/next-'))).size, 3);
 });
 
 for (const [kind, isIndexNext] of [['js', true], ['css', true], ['js', false]]) {

@@ -172,7 +172,7 @@ describe('one account for each person', () => {
       await page.click('[name=use-password]');
       await page.fill('[name=password]', PASSWORD);
       await page.click('[type=submit]');
-      await complains(page, texts.refusals.passwords_off);
+      await complains(page, t.errors.passwords_off);
       await logIn(await visit(context, options, `#convite=${chat.inviteAdmin()}`), `Socorro${n}`);
     });
   }

@@ -88,7 +88,7 @@ test('after one visit the page opens without a network, and an upgrade and a rol
   await settled(page, 'de antes');
   await page.fill('textarea', 'um rascunho');
   await kept(page);
-  assert.equal(proxy.sent.filter((path) => path === '' || path.startsWith('assets/')).length, 3, 'nothing is downloaded twice');
+  assert.equal(proxy.sent.filter((path) => path === '' || path.startsWith('assets/')).length, 4, 'nothing is downloaded twice, and only one language');
 
   proxy.intercept = cut;
   await revisit(page, `${proxy.address}?from=home#/p/Kátia`);
@@ -108,6 +108,26 @@ test('after one visit the page opens without a network, and an upgrade and a rol
   await go(page, '#/p/Kátia');
   await settled(page, 'de antes');
   assert.equal(await page.inputValue('textarea'), 'um rascunho');
+});
+
+test('the device keeps the language in use, and opens in that while a newly chosen one cannot be fetched', async (context) => {
+  const proxy = await startProxy(context);
+  const page = await firstVisit(context, proxy);
+  const speaks = (language) => page.waitForSelector(`html[lang="${language}"] papo-login`);
+  proxy.intercept = cut;
+  await Promise.all([page.waitForEvent('load'), page.click('.languages [lang=de]')]);
+  await speaks('pt-BR');
+
+  proxy.intercept = () => false;
+  await page.reload();
+  await speaks('de');
+  await eventually(async () => {
+    const files = await page.evaluate(async () => (await (await caches.open(`papo-page:${location.href}`)).keys()).map(({ url }) => url));
+    assert.deepEqual(files.join().match(/texts-[a-z]+/g), ['texts-de']);
+  });
+  proxy.intercept = cut;
+  await revisit(page, proxy.address);
+  await speaks('de');
 });
 
 test('the login form keeps its version while gateways are mixed, and gets past one that does not run', async (context) => {

@@ -96,7 +96,8 @@ test('with a mail server', async (context) => {
     await admin.locator('h3:text("do not work now")').scrollIntoViewIfNeeded();
     await admin.waitForSelector('.links li:has-text("1 reserved"):not(:has(input))');
     await inspectInBothSizes(admin, 'mail-reserved');
-    const caio = await arrive(context, 'Caio', {}, await mailbox.takeLink('caio@example.org', 'convite'));
+    const caio = await arrive(context, 'Caio', { locale: 'de' }, await mailbox.takeLink('caio@example.org', 'convite'));
+    await eventually(async () => assert.equal((await ask(caio, 'own_mail')).language, 'de'));
     assert.ok(await caio.evaluate(() => document.querySelector('papo-chat').client.guest));
   });
 

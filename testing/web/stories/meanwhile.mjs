@@ -74,7 +74,7 @@ test('a waiting message and a draft reach a namesake only after a question', asy
   for (const service of ['delete_channel', 'channel', 'join']) await account.ask(service, { channel });
   net.restore();
   await page.keyboard.press('Shift');
-  await page.waitForSelector(`.failure:has-text("${t.waiting.refusals.channel_replaced}")`);
+  await page.waitForSelector(`.failure:has-text("${t.errors.channel_replaced}")`);
   await page.waitForFunction(() => document.querySelector('papo-chat').client.store.get('#hiring').identity?.private === false);
   await page.press(FIELD, 'Enter');
   await page.waitForSelector(`dialog:has-text("${t.waiting.changed.otherReaders}")`);
@@ -97,6 +97,6 @@ test('an open dialog does not act on the next holder of a name', async (context)
   await Account.register(first.user);
   await page.$eval('papo-chat', ({ client }) => client.people.fetch());
   await page.click('dialog.small .primary');
-  await page.waitForSelector(`dialog .error:has-text("${t.waiting.refusals.user_replaced}")`);
+  await page.waitForSelector(`dialog .error:has-text("${t.errors.user_replaced}")`);
   assert.deepEqual((await account.ask('about', { channel: 'board' })).users, [account.user]);
 });

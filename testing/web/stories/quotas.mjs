@@ -39,7 +39,7 @@ test('a member hits the limits, another goes on talking, and an administrator un
   assert.equal(await flood(eva, 'publish', () => ({ channel: 'square', message: LONG_TEXT })), 'disk_quota');
   assert.equal(await flood(eva, 'channel', (n) => ({ channel: `junk-${n}` })), 'memory_quota');
   await say(eva, `too much ${LONG_TEXT}`);
-  await eva.waitForSelector(`article.failed:has-text("too much"):has-text("${LANGUAGES['pt-BR'].usage.refusals.disk_quota}")`);
+  await eva.waitForSelector(`article.failed:has-text("too much"):has-text("${LANGUAGES['pt-BR'].errors.disk_quota}")`);
   await openSettings(eva, 'usage');
   await eva.waitForFunction(() => document.querySelector('[data-usage=disk] meter')?.value > 0.9);
   await inspectInBothSizes(eva, 'own-usage');

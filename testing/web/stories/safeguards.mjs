@@ -35,7 +35,7 @@ for (const [n, options] of SCREENS.entries()) {
     await remedies.first().click();
     await admin.waitForSelector('dialog.small .warning');
     await admin.click('dialog.small .primary');
-    await admin.waitForSelector(`dialog.small [role=alert]:has-text("${texts.refusals.address_suspended}")`);
+    await admin.waitForSelector(`dialog.small [role=alert]:has-text("${t.errors.address_suspended}")`);
     await admin.keyboard.press('Escape');
     await gone(admin, 'dialog.small [name=address]');
     await admin.keyboard.press('Escape');
@@ -145,7 +145,7 @@ for (const [n, options] of SCREENS.entries()) {
     await request(leaver, ['delete_channel', 'channel'].map((service) => ({ service, channel: `provas ${n}` })), 1);
     await leaver.evaluate(() => void document.querySelector('papo-chat').client.connection.ask('forget').catch(() => {}));
     const notice = await admin.textContent('papo-account-notices li');
-    const label = t.audit.numberedAccount(Number(/\d+/.exec(notice)[0]));
+    const label = t.audit.numberedAccount(/\d+/.exec(notice)[0]);
     assert.ok(notice.startsWith(texts.notices.kinds.admin_left('', label)), notice);
 
     await go(admin, '#/auditoria');
@@ -155,7 +155,7 @@ for (const [n, options] of SCREENS.entries()) {
     await inspect(admin, `audit-deleted-${locale}`);
     await admin.click(`papo-audit li .link:not(:text-is("${label}"))`);
     const channel = await admin.inputValue('[name=channel]');
-    const did = (action) => `${label} ${t.audit.actions[action][1]({ channel, channel_number: 1 })}`;
+    const did = (action) => `${label} ${t.audit.events[action]({ channel, channel_number: 1 })}`;
     await eventually(async () => assert.deepEqual(await sentences(), [did('delete_channel'), did('create_channel')]));
   });
 }

@@ -110,13 +110,13 @@ test('search on a phone: /buscar, file names, and what it says when it finds not
   await page.waitForSelector(hit('北京'));
 
   await search(page, 'tapioca de:zzz');
-  await shows(page, '.outcome', [t.search.unknown(['de:zzz'])]);
+  await shows(page, '.outcome', [t.search.unknown([t.quoted('de:zzz')])]);
   await search(page, 'tapioca is:unread');
-  await shows(page, '.outcome', [t.search.unsupported(['is:unread'])]);
+  await shows(page, '.outcome', [t.search.unsupported([t.quoted('is:unread')])]);
   await search(page, 'orçamentos tem:arquivo');
   await shows(page, EXACT_MARKS, ['Orçamento']);
   await search(page, 'tapioca antes:30/02/2026');
-  await shows(page, '.outcome', [t.search.badDates(['antes:30/02/2026'])]);
+  await shows(page, '.outcome', [t.search.badDates([t.quoted('antes:30/02/2026')])]);
   await search(page, 'tapioca" OR (');
   await shows(page, '.outcome', [t.search.nothing('tapioca" OR (')]);
   await inspect(page, 'search-nothing-pt-phone');

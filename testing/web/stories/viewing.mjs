@@ -118,7 +118,7 @@ test('viewing: a timeline keeps its place, its day and its toolbar while message
   await fill(author, 'heights', 55);
   await send(author, 'The log', { 'late.log': bytes(TRACE) });
   await fill(author, 'heights', 40, { reply_to: await indexOf(author, 'The log') });
-  const page = await comeBack(context, 'Vanda Scrolls', { locale: 'de-DE' });
+  const page = await comeBack(context, 'Vanda Scrolls', { locale: 'nl-NL' });
   await join(page, 'heights');
   await page.waitForSelector(`${card('late.log')} pre`);
   await eventually(async () => assert.ok(await isAtEnd(page)));

@@ -62,7 +62,7 @@ for (const screen of SCREENS) {
     const tab = tabs[1];
     await tab.waitForSelector('article:has-text("O contrato")');
     await tab.click('papo-unsent.has-failed [name=show-waiting]');
-    await tab.waitForSelector(`${LIST}:only-child:has-text("${t.waiting.refusals.gone_meanwhile}")`);
+    await tab.waitForSelector(`${LIST}:only-child:has-text("${t.errors.gone_meanwhile}")`);
     await inspect(tab, `waiting-failed-${screen.locale}`);
     await tab.click(`${LIST} [name=discard]`);
     await isOutboxEmpty(tab);

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use papo_protocol::clock::WallTime;
 use papo_protocol::log::Index;
-use papo_protocol::{MailLanguage, ReportedState};
+use papo_protocol::{BaseLanguage, ReportedState};
 use serde::{Deserialize, Serialize};
 
 /// The most keys of one hook. The one that has had no report for the longest time makes room.
@@ -17,7 +17,7 @@ const KEY_BYTES: u64 = 512;
 pub(crate) struct Hook {
     /// The people and handles that its alerts mention.
     pub(crate) notify: Vec<Index>,
-    pub(crate) language: Option<MailLanguage>,
+    pub(crate) language: Option<BaseLanguage>,
     /// The longest pause between two calls, in seconds.
     pub(crate) expect_every: Option<u32>,
     /// The entry that last began or measured the present pause: a call, the settings that began to expect calls, or a report of silence.

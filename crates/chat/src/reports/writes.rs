@@ -6,7 +6,7 @@ use papo_protocol::operation::{
     ColorChange, EVERYBODY, EditMessage, Extensions, Mentions, MentionsAll, ReportFields, SendToChannel,
 };
 use papo_protocol::wire::limits::MESSAGE_BYTES;
-use papo_protocol::{MailLanguage, Operation, Reported, ReportedState, Severity};
+use papo_protocol::{BaseLanguage, Operation, Reported, ReportedState, Severity};
 
 use super::{Step, is_quiet, next_step};
 use crate::{ChatState, handles, preferences};
@@ -28,7 +28,7 @@ pub fn next_write(chat: &ChatState, report: &ReportFields) -> Option<ReportWrite
     let (state, token) = (report.state.as_ref()?, chat.programs.token(report.hook)?);
     let channel: NameRef = chat.channels.channel_names().name(token.channel()?).into();
     let language = chat.programs.hooks.get(report.hook).and_then(|hook| hook.language);
-    let in_portuguese = report.portuguese.as_ref().filter(|_| language == Some(MailLanguage::Portuguese));
+    let in_portuguese = report.portuguese.as_ref().filter(|_| language == Some(BaseLanguage::Portuguese));
     let wording = in_portuguese.or(report.english.as_ref())?;
     let step = next_step(chat, report.hook, state);
     let mut chosen = chosen_by(chat, report.hook, token.channel()?);

@@ -17,7 +17,7 @@ mod words;
 use std::io;
 
 use jiff::tz::TimeZone;
-use papo_protocol::MailLanguage;
+use papo_protocol::BaseLanguage;
 
 use self::conversation::ConversationPages;
 pub(crate) use self::files::file_path;
@@ -30,7 +30,7 @@ const ROOT: &str = "../../";
 #[derive(Clone, Debug)]
 pub struct Style {
     /// The language of headings and notes.
-    pub language: MailLanguage,
+    pub language: BaseLanguage,
     /// The zone of all times.
     pub zone: TimeZone,
 }

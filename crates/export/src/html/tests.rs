@@ -53,7 +53,7 @@ fn pages(name: &str, messages: impl IntoIterator<Item = Message>) -> BTreeMap<St
         ..Contents::default()
     };
     let style =
-        Style { language: MailLanguage::Portuguese, zone: TimeZone::get("America/Sao_Paulo").unwrap() };
+        Style { language: BaseLanguage::Portuguese, zone: TimeZone::get("America/Sao_Paulo").unwrap() };
     let mut out = Memory::default();
     let mut pages = Pages::new(&contents, &style);
     pages.conversation(&mut out, &channel).unwrap();
@@ -133,7 +133,7 @@ fn a_thread_of_any_length_is_split_into_linked_pages() {
 fn a_long_list_of_conversations_is_split() {
     let conversations = vec![Conversation::default(); overview::LIST_LENGTH + 1];
     let contents = Contents { conversations, ..Contents::default() };
-    let style = Style { language: MailLanguage::English, zone: TimeZone::UTC };
+    let style = Style { language: BaseLanguage::English, zone: TimeZone::UTC };
     let mut out = Memory::default();
     Pages::new(&contents, &style).finish(&mut out).unwrap();
     let pages = out.texts();

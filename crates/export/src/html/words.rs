@@ -3,7 +3,7 @@
 use jiff::civil::Date;
 use jiff::{Timestamp, Zoned};
 use maud::{Markup, html};
-use papo_protocol::MailLanguage;
+use papo_protocol::BaseLanguage;
 use papo_protocol::clock::WallTime;
 use papo_protocol::log::Index;
 
@@ -27,7 +27,7 @@ const PORTUGUESE_MONTHS: [&str; 12] = [
 
 impl<'a> Site<'a> {
     pub(super) fn say<T>(self, portuguese: T, english: T) -> T {
-        if self.style.language == MailLanguage::Portuguese { portuguese } else { english }
+        if self.style.language == BaseLanguage::Portuguese { portuguese } else { english }
     }
 
     /// A number with its noun, which is given in the singular and the plural.

@@ -208,7 +208,7 @@ impl Survey {
                 survey.scheduled.insert(saved.index);
             }
             if found.is_none() {
-                survey.required_version = survey.required_version.max(saved.old.operation.since_version());
+                survey.required_version = survey.required_version.max(saved.old.operation.required_version());
             }
             if meaning.frees_a_name() {
                 survey.referenced.set(&saved.index.to_be_bytes(), 0)?;

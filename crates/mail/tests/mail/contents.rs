@@ -46,6 +46,10 @@ fn every_mail_has_its_link_in_each_language_and_names_stay_text() {
     for (language, tags) in [
         (Some(MailLanguage::Portuguese), &["pt-BR"][..]),
         (Some(MailLanguage::English), &["en"]),
+        ("de".parse().ok(), &["de"]),
+        ("es-MX".parse().ok(), &["es"]),
+        ("fr".parse().ok(), &["fr"]),
+        ("ja".parse().ok(), &["en"]),
         (None, &["pt-BR", "en"]),
     ] {
         for ((usual, link), (odd, _)) in mails("Aurora", language).into_iter().zip(mails(MARKUP, language)) {

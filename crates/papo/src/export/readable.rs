@@ -2,7 +2,7 @@
 
 use jiff::tz::TimeZone;
 use papo_export::{Format, Limits, Style};
-use papo_protocol::MailLanguage;
+use papo_protocol::BaseLanguage;
 use papo_service::Failure;
 
 use crate::typed_time::{self, TypedTime};
@@ -62,7 +62,7 @@ impl Readable {
         let zone = self.time_zone.unwrap_or(TimeZone::UTC);
         let locale = self.language.or_else(|| std::env::var("LANG").ok()).unwrap_or_default();
         let language =
-            if locale.starts_with("pt") { MailLanguage::Portuguese } else { MailLanguage::English };
+            if locale.starts_with("pt") { BaseLanguage::Portuguese } else { BaseLanguage::English };
         let format = match format {
             FormatName::Slack => Format::Slack,
             FormatName::Html => Format::Html(Style { language, zone }),

@@ -2,14 +2,22 @@
 
 use std::io::stdout;
 
+use clap::builder::{PossibleValuesParser, TypedValueParser};
 use papo_protocol::accounts::address;
 use papo_protocol::operation::{InvalidKey, MailInvitation};
 use papo_protocol::query::{DescribeMail, QueryReply};
 use papo_protocol::{MailLanguage, Refusal};
 use papo_service::stage::note;
 use papo_service::{Failure, print_line};
+use papo_texts::Language;
 
 use crate::operator::{Operator, about_account, checked, unexpected};
+
+/// Takes the languages that have a catalogue. Requests name Portuguese without its region.
+pub(super) fn languages() -> impl TypedValueParser<Value = MailLanguage> {
+    let tags = Language::all().iter().map(|it| if it.tag() == "pt-BR" { "pt" } else { it.tag() });
+    PossibleValuesParser::new(tags).try_map(|tag| tag.parse::<MailLanguage>())
+}
 
 /// Invites an address, the owner of an account, or without either everybody whose account is not used yet.
 pub(super) fn invite(

@@ -192,7 +192,7 @@ impl Payload {
             {
                 6
             }
-            _ => self.operation().map_or(0, Operation::since_version),
+            _ => self.operation().map_or(0, Operation::required_version),
         }
     }
 

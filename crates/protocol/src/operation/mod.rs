@@ -36,7 +36,6 @@ pub use super::attention::operations::repeat::Recurrence;
 pub use super::declarations::operations::declare::{DeclaredKey, DeclaredKeys};
 pub use super::logins::operations::login_refused::RefuseLoginFields;
 pub use super::logins::operations::sso_claims::SsoClaimsFields;
-pub use super::mail::MailLanguage;
 pub use super::messages::operations::color::{Color, ColorChange};
 pub use super::messages::operations::controls::SetControlsFields;
 pub use super::messages::operations::extensions::{EVERYBODY, Extensions, Mentions, MentionsAll};
@@ -223,6 +222,11 @@ pub trait OperationHandler {
     /// Changes the facts that depend on the values of its fields.
     fn adjust(&self, _facts: &mut OperationFacts) {}
 
+    /// The cluster version that the values of its fields need, if that is later than the one that introduced it.
+    fn version_of_values(&self) -> u32 {
+        0
+    }
+
     /// What the operation decides, and what it relies on. By this an import lets the newer decision about a thing win.
     ///
     /// The author and the names in the operation must be [ids](NameRef::ById).
@@ -335,6 +339,11 @@ impl ConversationRef<'_> {
 }
 
 impl Operation {
+    /// The first cluster version that can read it.
+    pub fn required_version(&self) -> u32 {
+        self.since_version().max(self.handler().version_of_values())
+    }
+
     /// The text of the message, if this is one.
     pub fn text(&self) -> Option<&Text> {
         self.handler().text()

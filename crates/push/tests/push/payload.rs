@@ -45,6 +45,19 @@ fn the_body_is_the_text_without_its_formatting() {
 }
 
 #[test]
+fn a_push_speaks_the_language_of_its_device() {
+    let mut test = notification("");
+    test.route = Route::Test;
+    for (language, tag, words) in
+        [("de", "de", "ein Test"), ("pt-BR", "pt-BR", "um teste"), ("ja", "en", "a test")]
+    {
+        let push: Value = serde_json::from_str(&payload(&test, PAGE, language).unwrap()).unwrap();
+        assert_eq!(push["notification"]["lang"], tag);
+        assert!(push["notification"]["body"].as_str().unwrap().contains(words), "{push}");
+    }
+}
+
+#[test]
 fn the_longest_names_and_texts_fit_and_are_cut_between_letters() {
     let name = "𠜎".repeat(64);
     for letter in ["a", "👩‍👩‍👧‍👦", "\"", "\u{1}"] {

@@ -4,7 +4,7 @@ use papo_protocol::log::Name;
 use papo_protocol::operation::{CreateBot, CreateHook, CreateToken, Declare, RevokeToken, SetHookSettings};
 use papo_protocol::query::{HookInfo, NameUser};
 use papo_protocol::wire::names;
-use papo_protocol::{MailLanguage, Operation};
+use papo_protocol::{BaseLanguage, Operation};
 
 use super::survey::PresentChannel;
 use super::{Phase, Planner};
@@ -122,7 +122,7 @@ impl Planner<'_> {
         let unset = HookInfo {
             notify: Vec::new(),
             expect_every: None,
-            language: MailLanguage::English,
+            language: BaseLanguage::English,
             silent: false,
         };
         let present = self

@@ -1,6 +1,7 @@
 /** The screen that lists what the thief of an account may have set up. */
 import { button, h, redraw } from '../dom.js';
 import { isolate } from '../logic/names.js';
+import { textFor } from '../logic/texts.js';
 import { confirm, openDialog } from '../parts/dialog.js';
 import { t } from '../settings.js';
 import { explain } from './complaint.js';
@@ -78,7 +79,7 @@ class AccessReview {
     const name = user ? people.inFull(user) : '';
     const channel = item.channel ? `#${isolate(item.channel)}` : '';
     // A newer servidor may know more kinds.
-    const title = texts.kinds[kind]?.(name, channel) ?? [t.audit.actions[action ?? '']?.[0] ?? kind, name, channel].filter(Boolean).join(' · ');
+    const title = textFor(texts.kinds, kind)?.(name, channel) ?? [textFor(t.audit.actions, action) ?? kind, name, channel].filter(Boolean).join(' · ');
     const facts = [
       momentText(timestamp), by && !through_address && texts.by(people.inFull(by)), link_by && texts.linkBy(people.inFull(link_by)), replaced && texts.replaced,
     ];
@@ -100,7 +101,7 @@ class AccessReview {
     const offer = (name, press) => button(texts[name], press, name === 'reinstate' ? 'danger quiet' : '', { name, 'aria-label': `${texts[name]}: ${title}` });
     /** @param {'revoke' | 'remove' | 'erase'} name @param {string} service @param {object} keys */
     const offerToEnd = (name, service, keys) =>
-      offer(name, () => this.#send({ title: texts.questions[kind], text: subject, action: texts[name] }, service, [keys]));
+      offer(name, () => this.#send({ title: textFor(texts.questions, kind) ?? kind, text: subject, action: texts[name] }, service, [keys]));
     if (kind === 'hook') return [offerToEnd('revoke', 'revoke_token', { id })];
     if (kind === 'link') return [offerToEnd('revoke', 'revoke_invitation', { id })];
     if (kind === 'member') return [offerToEnd('remove', 'remove', { channel, user })];

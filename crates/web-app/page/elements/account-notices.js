@@ -1,4 +1,5 @@
 import { button, h, reconcile } from '../dom.js';
+import { textFor } from '../logic/texts.js';
 import { openDialog } from '../parts/dialog.js';
 import { t } from '../settings.js';
 import { openAccessReview } from './access-review.js';
@@ -69,8 +70,8 @@ export class AccountNotices extends View {
   #sentence({ kind, by, user, number }) {
     const { people } = this.client;
     // A newer servidor may know more kinds.
-    const describe = texts.kinds[kind] ?? texts.other;
-    return describe(by ? people.inFull(by) : t.audit.sources.operator, number ? t.audit.numberedAccount(number) : people.inFull(user ?? ''));
+    const describe = textFor(texts.kinds, kind) ?? texts.other;
+    return describe(by ? people.inFull(by) : t.audit.sources.operator, number ? t.audit.numberedAccount(String(number)) : people.inFull(user ?? ''));
   }
 }
 

@@ -2,6 +2,7 @@ import { button, h, icon, reconcile, redraw } from '../dom.js';
 import { AuditTrail } from '../logic/audit.js';
 import { ALL_ACCOUNTS } from '../logic/finder/people.js';
 import { channelIn, isolate } from '../logic/names.js';
+import { textFor } from '../logic/texts.js';
 import { dayInput, field, form, timeOn } from '../parts/forms.js';
 import { t } from '../settings.js';
 import { timeFormat } from '../time.js';
@@ -14,43 +15,54 @@ import { View } from './view.js';
 
 const texts = t.audit;
 const moment = timeFormat({ dateStyle: 'medium', timeStyle: 'medium' });
-const list = new Intl.ListFormat(t.locale);
 
 /**
  * What an event calls its deleted accounts and its deleted channel, by the filter that finds each.
  * @param {AuditEvent} event @returns {Record<string, string>}
  */
 const deletedIn = ({ by_number, user_number, channel_number }) => ({
-  actor: by_number ? texts.numberedAccount(by_number) : '',
-  person: user_number ? texts.numberedAccount(user_number) : '',
-  channel: channel_number ? texts.numberedChannel(channel_number) : '',
+  actor: by_number ? texts.numberedAccount(String(by_number)) : '',
+  person: user_number ? texts.numberedAccount(String(user_number)) : '',
+  channel: channel_number ? texts.numberedChannel(String(channel_number)) : '',
 });
 
 /**
  * The key of a request for a filter, which holds a name or the label of something deleted.
- * @param {HTMLInputElement} input @param {(number: number) => string} labelOf @param {(typed: string) => string} nameIn @returns {object}
+ * @param {HTMLInputElement} input @param {(number: string) => string} labelOf @param {(typed: string) => string} nameIn @returns {object}
  */
 function filterOf({ name, value }, labelOf, nameIn) {
   const number = Number(/\d+/.exec(value)?.[0]);
-  return number && value.trim() === labelOf(number) ? { [`${name}_number`]: number } : { [name]: nameIn(value) || undefined };
+  return number && value.trim() === labelOf(String(number)) ? { [`${name}_number`]: number } : { [name]: nameIn(value) || undefined };
+}
+
+/** @param {import('../logic/audit.js').ExportDetails} limits @param {string} user @param {string} channel @returns {string} */
+function exportText(limits, user, channel) {
+  const { exported } = texts;
+  return [
+    limits.format === 'html' ? exported.html : exported.slack,
+    user && exported.user(user),
+    limits.one_channel && exported.channel(channel),
+    limits.since && exported.since(moment.format(new Date(limits.since))),
+    limits.until && exported.until(moment.format(new Date(limits.until))),
+    limits.private ? exported.withPrivate : exported.withoutPrivate,
+  ].filter(Boolean).join(', ');
 }
 
 /** @param {Client} client @param {AuditEvent} event @returns {string} */
 function sentence({ people }, event) {
   const { action, by, source, channels = [] } = event;
   const deleted = deletedIn(event);
-  const actor = deleted.actor || (by ? people.inFull(by) : texts.sources[source] ?? source);
+  const actor = deleted.actor || (by ? people.inFull(by) : textFor(texts.sources, source) ?? source);
   const account = deleted.person || (event.user ? people.inFull(event.user) : '');
   const user = [account, event.email && isolate(event.email)].filter(Boolean).join(', ');
   const other = event.other ? people.inFull(event.other) : people.deletedLabel;
   const nameless = (/** @type {number} */ n) => (n === channels.indexOf('') && deleted.channel) || texts.deletedChannel;
-  const channel = list.format(channels.map((name, n) => (name ? `#${isolate(name)}` : nameless(n))));
+  const channel = t.list(channels.map((name, n) => (name ? `#${isolate(name)}` : nameless(n))));
   const group = event.group && isolate(event.group);
-  const shown = (time = '') => time && moment.format(new Date(time));
-  const limits = event.export && { ...event.export, since: shown(event.export.since), until: shown(event.export.until) };
+  if (event.export) return `${actor} ${exportText(event.export, user, channel)}`;
   // A newer servidor may know more actions.
-  const [, describe = () => `${action} ${user} ${channel}`] = texts.actions[action] ?? [];
-  return `${actor} ${describe({ ...event, user, other, group, isSelf: actor === user, channel, until: endText(event.until), export: limits }).trim()}`;
+  const describe = textFor(texts.events, action) ?? (() => `${action} ${user} ${channel}`);
+  return `${actor} ${describe({ ...event, user, other, group, isSelf: actor === user, channel, until: endText(event.until) }).trim()}`;
 }
 
 /** Lists and filters the audit trail. */
@@ -145,11 +157,11 @@ class Audit extends View {
   /** @returns {HTMLElement} */
   #filterForm() {
     const { client } = this;
-    const people = ['actor', 'person'].map((name) => new PersonInput(client, name, texts.filters[name], { kinds: ALL_ACCOUNTS }));
+    const people = /** @type {const} */ (['actor', 'person']).map((name) => new PersonInput(client, name, texts.filters[name], { kinds: ALL_ACCOUNTS }));
     for (const { input } of people) input.required = false;
     const channel = h('input', { name: 'channel', autocomplete: 'off' });
-    const actions = Object.entries(texts.actions).sort(([, [a]], [, [b]]) => a.localeCompare(b, t.locale));
-    const action = h('select', { name: 'act' }, h('option', { value: '' }, texts.anyAction), actions.map(([value, [label]]) => h('option', { value }, label)));
+    const actions = Object.entries(texts.actions).sort(([, a], [, b]) => a.localeCompare(b, t.locale));
+    const action = h('select', { name: 'act' }, h('option', { value: '' }, texts.anyAction), actions.map(([value, label]) => h('option', { value }, label)));
     const [since, until] = [dayInput('since'), dayInput('until')];
     const named = async (/** @type {PersonInput} */ person) => {
       const user = await person.resolve();
@@ -160,7 +172,7 @@ class Audit extends View {
       ...filterOf(channel, texts.numberedChannel, channelIn), action: action.value || undefined,
       since: timeOn(since, '00:00'), until: timeOn(until, '23:59:59.999'),
     });
-    const fields = Object.entries({ channel, action, since, until }).map(([name, input]) => field(texts.filters[name], input));
+    const fields = Object.entries({ channel, action, since, until }).map(([name, input]) => field(texts.filters[/** @type {keyof typeof texts.filters} */ (name)], input));
     return form(apply, h('div', { class: 'audit-filters' }, people.map(({ element }) => element), fields),
       h('div', { class: 'buttons' }, h('p', { class: 'hint' }, texts.hint),
       this.#clear, h('button', { class: 'primary' }, texts.apply)));

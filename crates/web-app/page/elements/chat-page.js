@@ -20,7 +20,7 @@ import { HealthMark } from './health-mark.js';
 import { Home } from './home.js';
 import { invitationsPage } from './invitations-page.js';
 import { leaveLink, LinkPage } from './link-page.js';
-import { mailLanguage } from './mail/language.js';
+import { pageLanguage } from './mail/language.js';
 import { MessageNotice } from './message-notice.js';
 import { pressNavigationKey } from './navigation-keys.js';
 import { peoplePage } from './people-list.js';
@@ -72,7 +72,7 @@ export class ChatPage extends View {
     this.content = h('div', { class: 'content' });
     const notice = Object.assign(new MessageNotice(), { client });
     client.people.deletedLabel = t.team.deletedAccount;
-    client.mail.language = mailLanguage;
+    client.mail.language = pageLanguage;
     this.replaceChildren(Object.assign(new ConnectionStatus(), { client }), Object.assign(new HealthMark(), { client }),
       this.isNewcomer ? Object.assign(new NameOffer(), { client }) : '',
       Object.assign(new AccountNotices(), { client }), Object.assign(new ReturnedBar(), { client }), Object.assign(new ModalBar(), { client }),

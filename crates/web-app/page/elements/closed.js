@@ -11,6 +11,6 @@ export function whyClosed({ people }, conversation) {
   if (ending) return t.team.ended[ending.reason](labelOf(conversation), ending.reason === 'removed' ? people.inSentence(ending.by) : '');
   // Only a ban keeps somebody from joining an open channel, also one from before this browser's first visit.
   if (isChannel) return !joined && about && !isArchived && may && !takesPart(conversation) ? t.team.ended.removed(labelOf(conversation), '') : '';
-  if (isWithDeleted(conversation)) return t.team.ended.account('');
+  if (isWithDeleted(conversation)) return t.team.ended.account();
   return people.get(name)?.removed ? t.team.ended.expelled(labelOf(conversation)) : '';
 }

@@ -167,7 +167,8 @@ export class Composer extends View {
     const { textarea } = this.#field;
     const label = thread ? t.threads.placeholder : t.composer.placeholder(isolate(labelOf(conversation)));
     if (textarea.placeholder !== label) textarea.placeholder = textarea.ariaLabel = label;
-    const typing = t.composer.typing(client.presence.typing(conversation, thread).map((user) => isolate(client.people.label(user))));
+    const typists = client.presence.typing(conversation, thread).map((user) => client.people.label(user));
+    const typing = typists.length > 3 ? t.composer.severalTyping : typists.length > 0 && t.composer.typing(typists);
     redraw(this.#typing, [...statusLines(this.destination), typing].filter(Boolean).join(' · '));
     this.#shortcuts.hidden = !client.apps.shortcuts('global').length;
     this.#also.hidden = !!conversation.may && !client.may(conversation, 'post');

@@ -32,5 +32,5 @@ export async function confirmCall(place, text, thread, before = '') {
   const members = memberCountOf(conversation);
   const word = members > LARGE && isRoom(conversation) && !thread && !callToAll(before) && callToAll(text);
   if (!word) return confirmHandles(place, text, before, LARGE);
-  return confirm({ title: t.composer.callTitle, text: t.composer.callText(word, members), action: t.composer.send, isSafe: true });
+  return confirm({ title: t.composer.callTitle, text: t.composer.callText(word, members - 1), action: t.composer.send, isSafe: true });
 }

@@ -1,6 +1,7 @@
 /** Pairs of accounts that may belong to one person. */
 import { button, h } from '../dom.js';
 import { isolate } from '../logic/names.js';
+import { textFor } from '../logic/texts.js';
 import { throttle } from '../logic/throttle.js';
 import { ask } from '../parts/ask.js';
 import { menuItem, openMenu } from '../parts/menu.js';
@@ -77,7 +78,7 @@ export class Doubles extends Review {
   #describe({ user, other, reason, confirmed }) {
     const { people } = this.client;
     const removed = [user, other].filter((name) => people.get(name)?.removed).map((name) => texts.isRemoved(isolate(name)));
-    const facts = [texts.reasons[reason], confirmed ? texts.confirmed : texts.unconfirmed, ...removed];
+    const facts = [textFor(texts.reasons, reason), confirmed ? texts.confirmed : texts.unconfirmed, ...removed];
     return { names: texts.pair(people.inFull(user), people.inFull(other)), facts: facts.filter(Boolean).join(' · ') };
   }
 

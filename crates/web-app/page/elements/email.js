@@ -28,7 +28,7 @@ export async function editEmail(client, user) {
   const [suspensions] = await Promise.all([fetchSuspensions(client), people.fetch()]);
   const input = addressInput('address', { value: people.get(user)?.email, autocomplete: 'off', autofocus: true });
   const question = { title: texts.title(people.inFull(user)), text: people.get(user)?.unclaimed ? texts.claims : texts.whoSees, action: t.save };
-  const fields = [!!suspensions.get(user)?.address && warning(t.logins.refusals.address_suspended), field(texts.label, input, texts.hint)];
+  const fields = [!!suspensions.get(user)?.address && warning(t.errors.address_suspended), field(texts.label, input, texts.hint)];
   return ask(question, fields, () => save(client, { user, email: input.value || undefined })).isDone;
 }
 
@@ -49,7 +49,7 @@ export class OwnEmail extends View {
     };
     const action = email && button(texts.erase, () => client.attempt(erase()), '', { name: 'erase-email' });
     const { suspended, unconfirmed } = client.mail.state;
-    const note = suspended ? email && warning(t.logins.refusals.address_suspended) : choose && unconfirmed && h('p', { class: 'hint' }, t.mail.own.unconfirmed);
+    const note = suspended ? email && warning(t.errors.address_suspended) : choose && unconfirmed && h('p', { class: 'hint' }, t.mail.own.unconfirmed);
     return [section({ title: texts.label, hint: texts.own, action, level: 'h3' }, email && h('p', null, isolate(email)), note, choose)];
   }
 }

@@ -41,7 +41,7 @@ export function loadEmoji() {
 }
 
 /** @param {Emoji} item @returns {string} */
-export const nameOf = ({ word, name }) => (language === 'en' ? name : word?.replace('_', ' ') ?? name);
+export const nameOf = ({ word, name }) => (language === 'pt-BR' && word ? word.replace('_', ' ') : name);
 
 /** The strip at a button that the picker leaves free. It spans the button's message or text field. @param {Element} anchor @returns {DOMRect} */
 function stripAt(anchor) {

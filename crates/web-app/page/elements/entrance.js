@@ -1,7 +1,6 @@
 /** The frame of the screens that come before the chat: logging in, and setting it up. */
 import { button, h, icon } from '../dom.js';
-import { LANGUAGES } from '../logic/language.js';
-import { changeLanguage, language, t } from '../settings.js';
+import { changeLanguage, language, LANGUAGES, t } from '../settings.js';
 
 /** @param {...(import('../dom.js').Child)} content @returns {HTMLElement} */
 export function entrance(...content) {

@@ -5,7 +5,7 @@ import { section } from '../parts/forms.js';
 import { addressOfPage } from '../route.js';
 import { t } from '../settings.js';
 import { openHookSettings, settingsSummary, silentTag } from './hook-settings.js';
-import { mailLanguage } from './mail/language.js';
+import { pageLanguage } from './mail/language.js';
 import { nameForm, SecretsView, showSecret } from './secrets.js';
 
 /** Creates, lists, configures and revokes the hooks of a channel. */
@@ -38,7 +38,7 @@ class Hooks extends SecretsView {
     const secret = addressOfHook(addressOfPage(), token);
     const hasSettings = this.client.features.offers('hook_settings');
     // The address is shown only once, so it does not wait for this.
-    if (hasSettings && mailLanguage !== 'en') this.client.attempt(this.change('hook_settings', { id, language: mailLanguage }));
+    if (hasSettings && pageLanguage === 'pt') this.client.attempt(this.change('hook_settings', { id, language: 'pt' }));
     const usage = hasSettings ? `${t.tokens.hook.usage} ${t.onCall.hook.formats}` : t.tokens.hook.usage;
     showSecret({ title: shownTitle(isolate(name)), warning: once, label, secret, command: curlForHook(secret, t.tokens.hello), usage });
   }

@@ -1,7 +1,7 @@
 import { button, h, icon, isTouch, isTyping, redraw } from '../dom.js';
 import { isOpen } from '../logic/items.js';
-import { isolate } from '../logic/names.js';
 import { labelOf } from '../logic/store.js';
+import { textFor } from '../logic/texts.js';
 import { goBack, goTo, router } from '../navigation.js';
 import { addressOfMessage, routeTo } from '../route.js';
 import { t } from '../settings.js';
@@ -179,7 +179,7 @@ export class ListPage extends View {
     if (!call || call === 'private') return [];
     const { handles, preferences } = this.client;
     const keywords = call === 'mention' && !handles.callsUser(entry.mentions) ? preferences.keywords.foundIn(entry, this.client) : [];
-    return keywords.length ? keywords.map((keyword) => `“${isolate(keyword)}”`) : [t.activity.calls[call]];
+    return keywords.length ? keywords.map(t.quoted) : [textFor(t.activity.calls, call) ?? ''];
   }
 
   /** Names an item's conversation, and says why it is listed. @param {Item} item @returns {HTMLElement} */

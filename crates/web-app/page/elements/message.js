@@ -72,7 +72,7 @@ function drawMembers({ entry: { service, from }, users }, { people }) {
   // The rest is only counted, so nobody needs to be fetched for it.
   const names = users.map((user, position) => (position < MOST_NAMED ? people.inSentence(user) : '…'));
   const tellAct = service === 'invite' ? t.timeline.invited : t.timeline.removed;
-  const text = service === 'join' ? t.team.joined(names) : tellAct(people.inSentence(from), t.team.someNames(names));
+  const text = service === 'join' ? t.team.joined(t.fewNames(names)) : tellAct(people.inSentence(from), t.list(t.fewNames(names)));
   return h('div', { class: 'event', title: names.length > 1 ? names.slice(0, MOST_NAMED + 1).join(', ') : null }, text);
 }
 

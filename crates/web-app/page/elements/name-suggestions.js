@@ -47,9 +47,9 @@ export function suggestPeople({ client, conversation, thread }) {
 
 /** The words that call all members, with their hints. @param {boolean} work @param {string} begun @returns {Map<string, string>} */
 function crowdWords(work, begun) {
-  const words = new Map(Object.entries(work ? t.composer.everybody : {}));
+  const words = new Map(work ? Object.values(t.composer.everybody) : []);
   // The English words also work in other languages.
-  if (work && begun) for (const [n, word] of ['all', 'here'].entries()) words.set(word, Object.values(t.composer.everybody)[n]);
+  if (work && begun) for (const [word, [, hint]] of Object.entries(t.composer.everybody)) words.set(word, hint);
   return words;
 }
 

@@ -2,6 +2,7 @@ import { button, h, keep } from '../dom.js';
 import { fetchInvitations } from '../logic/invitation.js';
 import { isolate } from '../logic/names.js';
 import { search } from '../logic/text.js';
+import { textFor } from '../logic/texts.js';
 import { ask } from '../parts/ask.js';
 import { section } from '../parts/forms.js';
 import { row, rowList } from '../parts/row.js';
@@ -80,7 +81,7 @@ export class NamedInvitations extends View {
     });
     const resend = () => client.attempt(sendAgain(client, invitation).finally(() => this.#fetch()));
     const facts = [!newcomer && email && isolate(email), texts.by(by ? client.people.inSentence(by) : ''), admin && t.team.people.admin, invite.until(momentText(until))];
-    if (obstacle) facts.unshift(texts.obstacles[obstacle] ?? obstacle);
+    if (obstacle) facts.unshift(textFor(texts.obstacles, obstacle) ?? obstacle);
     const delivery = mail && [h('span', { class: `mail-${mail}` }, t.mail.invite.delivery[mail]), ' · '];
     return [
       row({ symbol: mail ? 'mail' : 'personAdd', title: name, tags: guestTag(guest), detail: h('span', null, delivery, facts.filter(Boolean).join(' · ')) }),

@@ -22,7 +22,7 @@ export function drawReactions(entry, client) {
   const chips = groupsOf(entry).map((group) => {
     const names = giversOf(entry, group);
     return button([drawFace(group, client), String(group.count)], null, 'reaction', {
-      tabIndex: -1, title: t.reactions.given(names.map((name) => people.inSentence(name)), group.emoji), 'aria-pressed': String(names.includes(user)),
+      tabIndex: -1, title: t.reactions.given(t.fewNames(names.map((name) => people.inSentence(name)), 20, 15), group.emoji), 'aria-pressed': String(names.includes(user)),
       'data-action': 'toggle', 'data-emoji': group.emoji, ...onHold(() => showWhoReacted(client, entry, group.emoji)),
     });
   });

@@ -1,5 +1,6 @@
 import { button, h, iconButton } from '../dom.js';
 import { isolate } from '../logic/names.js';
+import { textFor } from '../logic/texts.js';
 import { ask } from '../parts/ask.js';
 import { menuItem, openMenu } from '../parts/menu.js';
 import { t } from '../settings.js';
@@ -24,7 +25,7 @@ function drawLogin(login, remedy) {
   return h('div', { class: 'list-row particulars' },
     h('p', null, h('strong', { dir: 'auto' }, nameOf(login)), ' ', user_name !== nameOf(login) && h('bdi', { class: 'hint' }, user_name)),
     email && h('p', { class: 'hint' }, h('bdi', null, email), ' · ', verified ? texts.verified : h('strong', { class: 'failure' }, texts.unverified)),
-    suspended && warning(t.logins.refusals.login_suspended),
+    suspended && warning(t.errors.login_suspended),
     h('p', { class: 'hint' }, why, ' ', h('time', { dateTime: timestamp }, momentText(timestamp))),
     !suspended && remedy && h('p', { class: 'hint' }, remedy));
 }
@@ -44,7 +45,7 @@ export class RefusedLogins extends Review {
     const { accountNews, people } = this.client;
     const logins = accountNews.refusedLogins.map((login) => {
       const account = login.account ? people.inFull(login.account) : people.deletedLabel;
-      return { ...login, why: texts.reasons[login.reason]?.(account) ?? '' };
+      return { ...login, why: textFor(texts.reasons, login.reason)?.(account) ?? '' };
     });
     this.show(logins, { key: ({ identity }) => identity, create: (login) => this.#draw(login) });
   }
@@ -55,7 +56,7 @@ export class RefusedLogins extends Review {
     const dismiss = () => this.client.attempt(this.#send('dismiss_login', { identity: login.identity, admit: false }));
     const onclick = (/** @type {Event} */ { currentTarget }) => openMenu(/** @type {HTMLElement} */ (currentTarget),
       [menuItem('admit', 'plus', texts.admit, () => this.#admit(login)), menuItem('dismiss', 'close', texts.dismiss, dismiss)], title);
-    return h('li', null, drawLogin(login, texts.remedies[login.reason]), button(texts.connect, () => this.#connect(login), '', { name: 'connect' }),
+    return h('li', null, drawLogin(login, textFor(texts.remedies, login.reason)), button(texts.connect, () => this.#connect(login), '', { name: 'connect' }),
       iconButton('more', title, null, { onclick, name: 'options', 'aria-haspopup': 'dialog' }));
   }
 

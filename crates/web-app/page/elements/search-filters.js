@@ -60,4 +60,4 @@ function pickDate(title, choose) {
 
 /** What can be typed. @returns {HTMLElement} */
 export const filterHelp = (/** @type {HTMLElement} */ summary) => h('section', { class: 'syntax' }, h('h2', null, t.search.help), summary,
-  h('dl', { class: 'keys' }, t.search.examples.map(([example, what]) => h('div', null, h('dt', null, h('code', null, example)), h('dd', null, what)))));
+  h('dl', { class: 'keys' }, Object.values(t.search.examples).map(([example, what]) => h('div', null, h('dt', null, h('code', null, example)), h('dd', null, what)))));

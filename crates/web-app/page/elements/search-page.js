@@ -152,9 +152,9 @@ export class SearchPage extends View {
     if (isLoading && connection.state !== 'online') return t.search.offline;
     if (hits.length) return this.#count();
     if (isLoading) return t.search.searching;
-    if (unsupported.length) return t.search.unsupported(unsupported.map(isolate));
-    if (badDates.length) return t.search.badDates(badDates.map(isolate));
-    if (unknown.length) return t.search.unknown(unknown.map(isolate));
+    if (unsupported.length) return t.search.unsupported(unsupported.map(t.quoted));
+    if (badDates.length) return t.search.badDates(badDates.map(t.quoted));
+    if (unknown.length) return t.search.unknown(unknown.map(t.quoted));
     return (hasMore || isCutShort || indexing !== undefined ? t.search.nothingYet : t.search.nothing)(isolate(query));
   }
 

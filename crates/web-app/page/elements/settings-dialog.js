@@ -1,10 +1,10 @@
 /** The user's own settings. What applies to the whole chat is in the administration. */
 import { h } from '../dom.js';
-import { LANGUAGES } from '../logic/language.js';
 import { openDialog } from '../parts/dialog.js';
+import { field } from '../parts/forms.js';
 import { segments } from '../parts/inputs.js';
 import { tabs } from '../parts/tabs.js';
-import { change, changeLanguage, language, settings, t } from '../settings.js';
+import { change, changeLanguage, language, LANGUAGES, settings, t } from '../settings.js';
 import { AnyHourSettings } from './any-hour.js';
 import { KeywordSettings } from './keyword-settings.js';
 import { UnreadMailControl } from './mail/settings.js';
@@ -45,12 +45,13 @@ function appearanceSettings() {
   const { system, light, dark } = texts.themes;
   const themes = [['', system], ['light', light], ['dark', dark]];
   const densities = [['', texts.densities.comfortable], ['compact', texts.densities.compact]];
+  const languages = h('select', { name: 'language', onchange: () => changeLanguage(languages.value) },
+    LANGUAGES.map(([value, name]) => h('option', { value, lang: value, selected: value === language }, name)));
   return [
     segments({ name: 'theme', label: texts.theme, options: themes, chosen: settings.theme ?? '' },
       (theme) => change({ theme: /** @type {any} */ (theme || undefined) })),
     segments({ name: 'rows', label: texts.rows, options: densities, chosen: settings.rows ?? '' },
       (rows) => change({ rows: rows === 'compact' ? rows : undefined })),
-    segments({ name: 'language', label: t.settings.language, options: LANGUAGES, chosen: language },
-      (chosen) => changeLanguage(/** @type {any} */ (chosen))),
+    field(t.settings.language, languages),
   ];
 }

@@ -25,14 +25,14 @@ export function openShortcuts() {
   const formats = FORMAT_NAMES.map((name) => [`mod ${FORMATS[name].keys}`, t.writing.formats[name]]);
   const commands = [...Object.values({ ...t.writing.commands, ...t.everyday.commands }), texts.close];
   openDialog({ title: t.help.title },
-    drawSection(texts.titles.moving, texts.moving),
+    drawSection(texts.titles.moving, Object.values(texts.moving)),
     drawSection(texts.titles.places, places, texts.spare(`${spare} Shift`)),
-    drawSection(texts.titles.lists, texts.lists),
+    drawSection(texts.titles.lists, Object.values(texts.lists)),
     callService.settings && drawSection(t.calls.section, [[t.calls.muteKey, t.calls.muteHint]]),
-    drawSection(texts.titles.messages, [...t.help.keys, ...t.writing.keys, ...formats]),
-    drawSection(texts.titles.formatting, texts.formatting, texts.formattingHint),
-    drawSection(texts.titles.mentions, texts.mentions),
+    drawSection(texts.titles.messages, [...Object.values(t.help.keys), ...Object.values(t.writing.keys), ...formats]),
+    drawSection(texts.titles.formatting, Object.values(texts.formatting), texts.formattingHint),
+    drawSection(texts.titles.mentions, Object.values(texts.mentions)),
     drawSection(texts.titles.commands, commands, texts.commandsHint),
-    drawSection(texts.titles.examples, texts.examples),
-    drawSection(texts.titles.times, texts.times, texts.timesHint));
+    drawSection(texts.titles.examples, Object.values(texts.examples)),
+    drawSection(texts.titles.times, Object.values(texts.times), texts.timesHint));
 }

@@ -1,4 +1,5 @@
 import { button, h } from '../dom.js';
+import { textFor } from '../logic/texts.js';
 import { confirm } from '../parts/dialog.js';
 import { section } from '../parts/forms.js';
 import { showNotice } from '../parts/notice.js';
@@ -11,7 +12,7 @@ import { dropPassword } from './drop-password.js';
 import { warning } from './page.js';
 
 /** The sentence for an outcome that is a failure. Anybody can write an outcome into a link. @param {string} outcome @returns {string | undefined} */
-export const describeFailure = (outcome) => (Object.hasOwn(t.sso.failures, outcome) ? t.sso.failures[outcome] : undefined);
+export const describeFailure = (outcome) => textFor(t.sso.failures, outcome);
 
 /** Tells somebody who is in the chat how their visit to the provider has ended. @param {string} outcome */
 export function announceOutcome(outcome) {
@@ -71,7 +72,7 @@ export function ssoSection(client, { label }, isSuspended) {
   const mayDrop = me?.sso && !me.sso_only;
   const hint = me?.sso ? t.sso.connected(label) : t.sso.connectHint(label);
   const element = section({ title: t.sso.title, hint, level: 'h3' },
-    !me?.sso && isSuspended && warning(t.logins.refusals.login_suspended),
+    !me?.sso && isSuspended && warning(t.errors.login_suspended),
     !me?.sso && button(t.sso.connect(label), () => client.attempt(beginConnecting()), '', { name: 'connect' }),
     mayDrop && button(t.logins.passwords.drop, () => dropPassword(client), '', { name: 'drop-password' }));
   element.classList.add('sso');

@@ -37,7 +37,7 @@ export class UnreadsPage extends ListPage {
   build() {
     super.build();
     this.timeline.prepend(this.#tools);
-    this.timeline.append(h('p', { class: 'key-hints' }, texts.hints.map(([key, what]) => h('span', null, h('kbd', null, key), what))));
+    this.timeline.append(h('p', { class: 'key-hints' }, Object.values(texts.hints).map(([key, what]) => h('span', null, h('kbd', null, key), what))));
     this.log.append(this.#absent);
     if (!isTouch()) this.log.focus();
   }

@@ -1,10 +1,12 @@
 /** The microphone's button in the field for new messages, and the bar that is shown while it records. */
 import { button, h, icon, iconButton, isTouch } from '../dom.js';
+import { voiceName } from '../logic/files/display.js';
 import { draftOf } from '../logic/files/held.js';
 import { lengthText, Recording, RESERVE } from '../logic/files/recording.js';
 import { limitsOf } from '../logic/files/transfer.js';
+import { textFor } from '../logic/texts.js';
 import { localValue } from '../parts/forms.js';
-import { t } from '../settings.js';
+import { language, t } from '../settings.js';
 import { setText } from './page.js';
 
 /** How often the bar is updated, in milliseconds. */
@@ -68,7 +70,7 @@ export class VoiceControl {
       this.#attach(sound, identity);
       this.#end(sound.isCut ? texts.cut : undefined);
     } catch (/** @type {any} */ error) {
-      if (recording === this.#recording) this.#end(texts.problems[error.name] ?? texts.failed);
+      if (recording === this.#recording) this.#end(textFor(texts.problems, error.name) ?? texts.failed);
     }
   }
 
@@ -129,7 +131,7 @@ export class VoiceControl {
     const draft = draftOf(this.#conversation.id, this.#thread);
     identities.setOrigin(draft, identities.originOf(draft) ?? origin);
     const time = localValue(new Date()).replace('T', ' ').replace(':', '.');
-    uploads.addRecording(draft, `${texts.name} ${time}.${extension}`, blob, seconds);
+    uploads.addRecording(draft, `${voiceName(language)} ${time}.${extension}`, blob, seconds);
     if (!this.#isShown) this.#client.notice(() => texts.kept);
   }
 

@@ -212,7 +212,7 @@ const isPublished = ({ request }) => !['save', 'follow', 'mark_unread', 'mark_re
 
 /**
  * Says why an action has failed.
- * @param {typeof import('../texts/pt-BR.js').default} t @param {Write} write @param {import('./outbox.js').Failure} failure @returns {string}
+ * @param {import('./texts.js').Texts} t @param {Write} write @param {import('./outbox.js').Failure} failure @returns {string}
  */
 export function explain(t, write, failure) {
   const { reason = '' } = failure;

@@ -387,7 +387,7 @@ export class Client extends EventTarget {
 
   /**
    * Shows a text to the user, such as an error and how to resolve it.
-   * @param {(t: typeof import('../texts/pt-BR.js').default) => string} sentence
+   * @param {(t: import('./texts.js').Texts) => string} sentence
    */
   notice(sentence) {
     this.dispatchEvent(new CustomEvent('notice', { detail: sentence }));

@@ -55,6 +55,11 @@ export class Features {
     return { version: this.#version, services: this.#services };
   }
 
+  /** Whether mails can have other languages than Portuguese and English. @returns {boolean} */
+  get knowsLanguageTags() {
+    return (this.#version ?? 0) >= 6;
+  }
+
   /** Goes by an earlier visit's answer, until there is a new one. @param {Offer} offer */
   assume({ version, services }) {
     this.#version = version;

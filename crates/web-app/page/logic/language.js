@@ -1,25 +1,14 @@
-/** @typedef {'pt-BR' | 'en'} Language */
-
-/** The page's languages, each with its own name. @type {[Language, string][]} */
-export const LANGUAGES = [['pt-BR', 'Português'], ['en', 'English']];
-
-/** The first wanted language that the page has, in any regional form; otherwise English. @param {unknown[]} wanted @returns {Language} */
-export function chooseLanguage(wanted) {
-  const found = wanted.map((tag) => /^(pt|en)\b/i.exec(String(tag))?.[1].toLowerCase()).find(Boolean);
-  return found === 'pt' ? 'pt-BR' : 'en';
-}
-
 /**
  * The locale of dates and times: the words of the page's language, with the order and the clock of the browser's region.
- * @param {Language} language @param {readonly string[]} wanted the browser's languages @returns {string}
+ * @param {string} language @param {readonly string[]} wanted the browser's languages @returns {string}
  */
 export function chooseLocale(language, wanted) {
   const locales = wanted.flatMap(parseLocale);
-  const spoken = language === 'en' ? locales[0]?.language : 'pt';
+  const spoken = language === 'en' ? locales[0]?.language : new Intl.Locale(language).language;
   const own = locales.find((locale) => locale.language === spoken && locale.region) ?? locales.find((locale) => locale.language === spoken);
   if (!own) return language;
   const known = new Intl.DateTimeFormat(own.baseName).resolvedOptions().locale;
-  if (language !== 'en') return known.startsWith('pt-') ? known : language;
+  if (language !== 'en') return known.startsWith(`${spoken}-`) ? known : language;
   if (spoken === 'en' && known === own.baseName) return known;
   // Browsers have English for few regions, so the region's own language gives the conventions.
   const native = spoken === 'en' ? new Intl.Locale('und', { region: own.region }).maximize() : own;

@@ -1,12 +1,13 @@
 /**
  * Keeps one whole version of the page on the device, and replaces it when the gateway serves another, whether newer or older.
  *
- * The index names its script and its styles, the assets. It is written last, so that a version takes over at once or not at all.
+ * The index names its scripts and its styles, the assets. It is written last, so that a version takes over at once or not at all.
  *
  * The worker also refreshes the page by itself, because a version that does not run cannot ask for its successor.
  */
 import { within } from '../logic/waits.js';
 import { deleteAllFiles, deleteFiles, isIntact, readFile, writeFile } from './cache.js';
+import { neededAssets } from './language.js';
 import { scope } from './scope.js';
 
 /** @typedef {{version: string, assets: string[]}} Index */
@@ -27,17 +28,17 @@ const PATIENCE = 120_000;
 /** Whether a status only says that no gateway can be reached. 511 comes with the login of a network. @param {Response} response @returns {boolean} */
 export const isOutage = ({ status }) => [404, 408, 429].includes(status) || (status >= 500 && status !== 511);
 
-/** @param {string} html @returns {Index | undefined} undefined unless it is a whole index of Papo */
-function parseIndex(html) {
+/** @param {string} html @returns {Promise<Index | undefined>} undefined unless it is a whole index of Papo */
+async function parseIndex(html) {
   const version = html.match(/<meta name="papo-version" content="([^"]+)"/)?.[1];
   const assets = [...html.matchAll(/href="(assets\/[\w.-]+)"/g)].map(([, path]) => scope + path);
-  return version && assets.length && html.includes('</html>') ? { version, assets } : undefined;
+  return version && assets.length && html.includes('</html>') ? { version, assets: await neededAssets(assets) } : undefined;
 }
 
 /** The kept index, whose assets are still being checked. @returns {Promise<Page | undefined>} */
 export async function readIndex() {
   const [response, outdated] = await Promise.all([readFile(scope), readFile(OUTDATED)]);
-  const index = response && parseIndex(await response.clone().text());
+  const index = response && await parseIndex(await response.clone().text());
   if (!index) return undefined;
   const files = new Map(index.assets.map((url) => [url, readFile(url)]));
   return { ...index, response, files, isOutdated: !!outdated };
@@ -132,7 +133,7 @@ async function keep(response, index) {
  */
 export async function keepAnswer(response) {
   if (isOutage(response)) return undefined;
-  const index = response.status === 200 ? parseIndex(await response.clone().text()) : undefined;
+  const index = response.status === 200 ? await parseIndex(await response.clone().text()) : undefined;
   if (index) await keep(response, index);
   else await markOutdated();
   return index?.version ?? FOREIGN;

@@ -1,5 +1,6 @@
 /** Shows pushes and the notifications of open pages. */
 import { isPage, registration, scope, worker } from './scope.js';
+import { readSubscriber } from './subscription.js';
 
 /** @typedef {{route: string, index?: number, user?: string, reminder?: number, late?: number, sign_in?: boolean, test?: boolean}} Subject */
 /** @typedef {{title: string, body?: string, lang?: string, navigate?: string, data: Subject}} Content */
@@ -23,15 +24,16 @@ function subjectOf(data) {
   return { route: typeof route === 'string' && route.startsWith('#/') ? route : '#/', ...rest };
 }
 
-/** @param {any} event a push; a browser that knows declarative pushes has parsed it already @returns {Content} */
-function contentOf(event) {
+/** @param {any} event a push; a browser that knows declarative pushes has parsed it already @returns {Promise<Content>} */
+async function contentOf(event) {
   try {
     const { title, body, lang, data } = event.notification ?? event.data.json().notification;
     if (title) return { title, body, lang, navigate: event.notification?.navigate, data: subjectOf(data) };
   } catch (error) {
     console.warn('a push could not be read', error);
   }
-  return { title: 'Papo', body: navigator.language.startsWith('pt') ? 'Há uma mensagem nova.' : 'There is a new message.', data: subjectOf(null) };
+  const subscriber = await readSubscriber().catch(() => undefined);
+  return { title: 'Papo', body: subscriber?.unreadable, data: subjectOf(null) };
 }
 
 /** Browsers end a subscription whose pushes show nothing. So a repeated or late push is shown too, silently. @param {Content} content @returns {Promise<void>} */
@@ -105,7 +107,7 @@ async function openPage({ route, sign_in, test }) {
 }
 
 /** @param {any} event a push @returns {Promise<void>} */
-export const receivePush = (event) => enqueue(() => showPush(contentOf(event)));
+export const receivePush = (event) => enqueue(async () => showPush(await contentOf(event)));
 
 /**
  * @param {{title: string, options: NotificationOptions} | {rung: Subject}} message from a page; `rung` if that has made its own sound

@@ -2,6 +2,7 @@
 import { pause, within } from '../logic/waits.js';
 import { isAsset, readFile } from './cache.js';
 import { FOREIGN, ifWhole, isOutage, keepAnswer, keepAtInstall, keepExtra, keepExtras, readIndex, refresh } from './kept-page.js';
+import { languageOf } from './language.js';
 import { isPage, scope } from './scope.js';
 
 /** How long the cache may take until the network is asked too, and until it is given up; in milliseconds. */
@@ -72,6 +73,17 @@ async function openPage({ request, resultingClientId }) {
   return response;
 }
 
+/**
+ * Without a network, a newly chosen language has to wait, and the page opens in the kept one.
+ * @param {Request} request @param {Promise<Response | undefined>} kept @returns {Promise<Response>}
+ */
+async function fetchTexts(request, kept) {
+  const response = await fetchOr(request, kept, 0).catch(() => undefined);
+  if (response && !isOutage(response)) return response;
+  const [, other] = [...(await readIndex())?.files ?? []].find(([url]) => languageOf(url)) ?? [];
+  return (await other) ?? response ?? Response.error();
+}
+
 /** @param {any} event @returns {Promise<Response>} */
 async function openFile(event) {
   const { request } = event;
@@ -79,6 +91,7 @@ async function openFile(event) {
   assets.delete(request.url);
   const file = await within(kept, CACHE_HEAD_START);
   if (file) return file;
+  if (languageOf(request.url)) return fetchTexts(request, kept);
   const response = await fetchOr(request, kept, 0);
   // Assets are kept only together with their index.
   if (!isAsset(request.url)) event.waitUntil(keepExtra(request.url, response.clone()));

@@ -8,6 +8,9 @@ const SUBSCRIBER = `papo-subscriber:${scope}`;
 /** The pauses before each attempt to renew the subscription, in milliseconds. Browsers soon stop a worker that waits. */
 const RENEWAL_PAUSES = [0, 5000, 15_000];
 
+/** `unreadable` is the text for a push that cannot be read. @returns {Promise<{user: string, language: string, unreadable?: string} | undefined>} */
+export const readSubscriber = async () => (await caches.match(scope, { cacheName: SUBSCRIBER }))?.json();
+
 /**
  * Gives the chat a new subscription after the browser has ended or replaced one. If that fails, the page does it at its next visit.
  * @param {string} [ended] the old endpoint, which not all browsers tell @returns {Promise<void>}
@@ -15,7 +18,7 @@ const RENEWAL_PAUSES = [0, 5000, 15_000];
 export async function renew(ended) {
   for (const milliseconds of RENEWAL_PAUSES) {
     await pause(milliseconds);
-    const subscriber = await (await caches.match(scope, { cacheName: SUBSCRIBER }))?.json();
+    const subscriber = await readSubscriber();
     if (!subscriber || Notification.permission !== 'granted') return;
     try {
       return await withChat(subscriber.user, async (ask) => {

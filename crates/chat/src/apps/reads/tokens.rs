@@ -2,7 +2,7 @@ use papo_protocol::accounts::roles::OPERATOR;
 use papo_protocol::clock::timestamp;
 use papo_protocol::log::Index;
 use papo_protocol::query::{HookInfo, QueryReply, TokenInfo, TokenList, Tokens};
-use papo_protocol::{ConversationId, MailLanguage, Refusal};
+use papo_protocol::{BaseLanguage, ConversationId, Refusal};
 
 use crate::declarations::Declared;
 use crate::programs::hooks::Hook;
@@ -69,7 +69,7 @@ fn settings_of(chat: &ChatState, id: u64) -> HookInfo {
     HookInfo {
         notify: notified.map(|name| chat.accounts.user_names().display(name).to_owned()).collect(),
         expect_every: hook.expect_every,
-        language: hook.language.unwrap_or(MailLanguage::English),
+        language: hook.language.unwrap_or(BaseLanguage::English),
         silent: hook.alarm.is_some() && !hook.have_calls_returned(),
     }
 }

@@ -1,9 +1,9 @@
-use papo_protocol::Refusal;
 use papo_protocol::clock::WallTime;
 use papo_protocol::log::Name;
 use papo_protocol::mail::operations::mail_note::MailEvent;
 use papo_protocol::operation::NoteMail;
 use papo_protocol::query::{ForgotPassword, QueryReply};
+use papo_protocol::{MailLanguage, Refusal};
 
 use crate::query::{Asker, Plan, QueryRule};
 use crate::{ChatState, credentials};
@@ -26,8 +26,10 @@ pub fn reset_note(
             && chat.outbox.may_request(*user, now)
     });
     people.truncate(MAX_ACCOUNTS);
-    (!people.is_empty())
-        .then(|| NoteMail { language: query.language, ..NoteMail::new(MailEvent::Forgot, people) })
+    // A refusal would tell that the account exists.
+    let can_be_logged = MailLanguage::required_version(query.language) <= chat.cluster.cluster_version();
+    let language = if can_be_logged { query.language } else { Some(MailLanguage::English) };
+    (!people.is_empty()).then(|| NoteMail { language, ..NoteMail::new(MailEvent::Forgot, people) })
 }
 
 impl QueryRule for ForgotPassword {

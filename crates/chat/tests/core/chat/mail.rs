@@ -29,7 +29,10 @@ struct Office {
 impl Office {
     /// Ana administers the team, and Bia has an address.
     fn new() -> Self {
-        let mut chat = team();
+        Self::of(team())
+    }
+
+    fn of(mut chat: MemoryChat) -> Self {
         chat.live.mail.turn_on_mail();
         chat.invite("ana", true);
         chat.must("ana", "email", json!({"user": "bia", "email": "bia@example.org"}));
@@ -91,6 +94,25 @@ impl Office {
     fn login_with(&self, user: &str, code: &str) -> Option<Operation> {
         let grant = invitations::invitation_grant(&self.chat.state, code, &name(user), self.chat.time)?;
         Some(Login { hash: Some(PasswordHash::new("$argon2id$new")), grant: Some(grant) }.into())
+    }
+}
+
+#[test]
+fn a_further_language_waits_for_the_upgrade_but_refuses_no_forgotten_password() {
+    for (version, tag) in [(5, "en"), (6, "de")] {
+        let mut office = Office::of(team_of_version(version));
+        let request = ForgotPassword::new("bia", Some("de".parse().unwrap()));
+        let note = reset_note(&request, &office.chat.state, Some(&name("bia")), office.chat.time).unwrap();
+        assert!(Operation::from(note.clone()).required_version() <= version);
+        office.log(None, note);
+        assert_eq!(office.after(Duration::ZERO)[0].language.unwrap().as_str(), tag);
+    }
+    let with = |service, language| {
+        let keys = json!({"language": language, "happening": "forgot", "people": []});
+        Payload::from(Operation::read(service, keys).unwrap().unwrap()).required_version()
+    };
+    for service in ["mail_choices", "mail_invitation", "mail_note", "request_email", "test_mail"] {
+        assert!(with(service, "pt") <= 5 && with(service, "de") == 6, "{service}");
     }
 }
 

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::MailLanguage;
+use crate::BaseLanguage;
 use crate::log::{NameKind, NameRef};
 use crate::query::{Audience, QueryFacts, QueryHandler};
 
@@ -67,7 +67,7 @@ pub struct HookInfo {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expect_every: Option<u32>,
     /// The language of the texts that Papo writes for it.
-    pub language: MailLanguage,
+    pub language: BaseLanguage,
     /// Whether it has posted that its calls have stopped, and has had none since.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub silent: bool,

@@ -1,9 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::MailLanguage;
 use crate::consequences::{ConflictKey, Effects};
 use crate::log::NameRef;
-use crate::mail::MailLanguage;
 use crate::operation::{OperationFacts, OperationHandler, Requester};
 
 /// Changes the author's choices about e-mail. What is left out stays as it is.
@@ -29,6 +29,10 @@ impl OperationHandler for SetMailChoices {
             in_backups: true,
             is_logged: false,
         }
+    }
+
+    fn version_of_values(&self) -> u32 {
+        MailLanguage::required_version(self.language)
     }
 
     fn effects(&self, author: &NameRef) -> Effects {

@@ -3,10 +3,10 @@ use std::hash::{Hash, Hasher};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::MailLanguage;
 use crate::accounts::address;
 use crate::consequences::Effects;
 use crate::log::{Index, NameKind, NameRef, Text};
-use crate::mail::MailLanguage;
 use crate::operation::invalid::require;
 use crate::operation::{Field, InvalidKey, OperationFacts, OperationHandler, Requester};
 
@@ -24,7 +24,7 @@ pub struct MailInvitation {
     pub user: Option<NameRef>,
     /// All unused accounts that have an address, except those with an open invitation whose mail waits or was sent.
     pub everybody: bool,
-    /// The language of the mail. If that is unknown, the mail has both.
+    /// The language of the mail. If that is unknown, the mail has Portuguese and English.
     pub language: Option<MailLanguage>,
     /// The entry that first invited this address, if it is invited already. Set by the servidor; a client's value is ignored.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -81,6 +81,10 @@ impl OperationHandler for MailInvitation {
             "informado só com `email`",
             "given only with `email`",
         )
+    }
+
+    fn version_of_values(&self) -> u32 {
+        MailLanguage::required_version(self.language)
     }
 
     fn effects(&self, _: &NameRef) -> Effects {

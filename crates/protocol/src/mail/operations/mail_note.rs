@@ -3,9 +3,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::MailLanguage;
 use crate::consequences::Effects;
 use crate::log::{Index, NameRef};
-use crate::mail::MailLanguage;
 use crate::operation::{OperationFacts, OperationHandler, Requester};
 
 /// What a servidor notes about the mail of some people. A note that is repeated or outdated changes nothing, and is not refused.
@@ -67,6 +67,10 @@ impl OperationHandler for NoteMail {
             in_backups: false,
             is_logged: false,
         }
+    }
+
+    fn version_of_values(&self) -> u32 {
+        MailLanguage::required_version(self.language)
     }
 
     fn effects(&self, _: &NameRef) -> Effects {

@@ -1,10 +1,10 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::MailLanguage;
 use crate::accounts::address;
 use crate::consequences::Effects;
 use crate::log::{NameRef, Text};
-use crate::mail::MailLanguage;
 use crate::operation::invalid::require;
 use crate::operation::{Field, InvalidKey, OperationFacts, OperationHandler, Requester};
 
@@ -16,7 +16,7 @@ use crate::operation::{Field, InvalidKey, OperationFacts, OperationHandler, Requ
 pub struct RequestEmail {
     /// The address.
     pub email: Option<Text>,
-    /// The language of the mail. If that is unknown, the mail has both.
+    /// The language of the mail. If that is unknown, the mail has Portuguese and English.
     pub language: Option<MailLanguage>,
 }
 
@@ -42,6 +42,10 @@ impl OperationHandler for RequestEmail {
     fn check(&mut self, is_restored: bool) -> Result<(), InvalidKey> {
         address::check_key(&mut self.email, is_restored)?;
         require(self.email.is_some(), "email", "informado", "given")
+    }
+
+    fn version_of_values(&self) -> u32 {
+        MailLanguage::required_version(self.language)
     }
 
     fn effects(&self, _: &NameRef) -> Effects {

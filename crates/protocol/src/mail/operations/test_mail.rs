@@ -1,10 +1,10 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::MailLanguage;
 use crate::accounts::address;
 use crate::consequences::Effects;
 use crate::log::{NameRef, Text};
-use crate::mail::MailLanguage;
 use crate::operation::{Field, InvalidKey, OperationFacts, OperationHandler, Requester};
 
 /// Sends a test mail, in one attempt. For administrators and operators. `mail_status` lists the result under the reply's `index`.
@@ -13,7 +13,7 @@ use crate::operation::{Field, InvalidKey, OperationFacts, OperationHandler, Requ
 pub struct TestMail {
     /// The address; the author's own if absent.
     pub email: Option<Text>,
-    /// The language of the mail. If that is unknown, the mail has both.
+    /// The language of the mail. If that is unknown, the mail has Portuguese and English.
     pub language: Option<MailLanguage>,
 }
 
@@ -38,6 +38,10 @@ impl OperationHandler for TestMail {
 
     fn check(&mut self, is_restored: bool) -> Result<(), InvalidKey> {
         address::check_key(&mut self.email, is_restored)
+    }
+
+    fn version_of_values(&self) -> u32 {
+        MailLanguage::required_version(self.language)
     }
 
     fn effects(&self, _: &NameRef) -> Effects {

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::MailLanguage;
+use crate::BaseLanguage;
 use crate::consequences::{ConflictKey, Effects};
 use crate::log::{NameKind, NameRef};
 use crate::operation::invalid::require;
@@ -21,7 +21,7 @@ pub struct SetHookSettings {
     pub expect_every: Option<u32>,
     /// The language of the texts that Papo writes for it. The default is `en`.
     #[serde(default)]
-    pub language: Option<MailLanguage>,
+    pub language: Option<BaseLanguage>,
     /// Its channel, so that a backup drops both together. Set by the servidor; a client's value is ignored.
     #[serde(default)]
     #[schemars(skip)]

@@ -1,5 +1,6 @@
 /** Who may register, and whether clients without a key are let in. */
 import { h, keep } from '../../dom.js';
+import { textFor } from '../../logic/texts.js';
 import { confirm } from '../../parts/dialog.js';
 import { form } from '../../parts/forms.js';
 import { checkbox, ruleSwitch } from '../../parts/inputs.js';
@@ -13,6 +14,9 @@ import { answerOf } from './answer.js';
 
 const texts = t.admin.security;
 
+/** A rule's name and its explanation. @param {string} rule @returns {[string, string]} */
+const ruleTexts = (rule) => textFor(texts.rules, rule) ?? [rule, ''];
+
 /** The rules among which an administrator chooses. Only an operator closes registration. */
 const CHOICES = ['auto', 'invite', 'open'];
 
@@ -25,7 +29,7 @@ function registrationChoice(rule, save) {
     await save({ registration });
   };
   const showRule = () => radios.forEach((radio) => (radio.checked = radio.value === rule));
-  const options = radios.map((radio) => checkbox(radio, texts.rules[radio.value][0], texts.rules[radio.value][1]));
+  const options = radios.map((radio) => checkbox(radio, ...ruleTexts(radio.value)));
   const element = form(() => choose().finally(showRule), h('div', { class: 'choices', role: 'radiogroup', 'aria-label': texts.registration }, options));
   return element;
 }
@@ -38,7 +42,7 @@ function keylessSwitch(isOn, isFixed, save) {
 }
 
 /** @param {string} rule @returns {HTMLElement} */
-const fixedRegistration = (rule) => h('div', { 'data-registration': rule }, h('p', null, texts.rules[rule].join('. ')), commandHint(texts.fixed));
+const fixedRegistration = (rule) => h('div', { 'data-registration': rule }, h('p', null, ruleTexts(rule).join('. ')), commandHint(texts.fixed));
 
 /** @param {Client} client @returns {HTMLElement} */
 export const admissionRules = (client) => answerOf(client, 'admission_rules', (rules, renew) => {

@@ -12,7 +12,7 @@ const UNITS = [['d', 86_400_000], ['h', 3_600_000], ['min', 60_000], ['s', 1000]
 /** Commands in it are between backticks. @param {import('../../logic/health.js').Problem} problem @returns {string} */
 export function problemSentence(problem) {
   const isAboutPlace = problem.kind === 'archive';
-  /** @type {Record<string, (facts: import('../../texts/health/pt-BR.js').Facts) => string>} */
+  /** @type {Record<string, (facts: object) => string>} */
   const sentences = isAboutPlace ? texts.flaws : { ...texts.problems, ...texts.notes };
   const name = (isAboutPlace && problem.flaw) || problem.kind;
   // A later release may know more problems than this page.

@@ -94,7 +94,7 @@ function elections(all) {
     else if (previous) sentence = texts.tookOver(coordinator, previous);
     return h('li', { class: failover ? 'failover' : null, 'data-coordinator': coordinator },
       h('p', null, sentence),
-      h('p', { class: 'hint' }, h('time', { dateTime: timestamp }, secondText(timestamp)), ` · ${texts.epoch(epoch)}`));
+      h('p', { class: 'hint' }, h('time', { dateTime: timestamp }, secondText(timestamp)), ` · ${texts.epoch(String(epoch))}`));
   });
   const content = items.length ? h('ol', { class: 'health-elections' }, items) : h('p', { class: 'hint' }, texts.noElections);
   return section({ title: texts.elections }, content);

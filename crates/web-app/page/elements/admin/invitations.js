@@ -1,5 +1,6 @@
 import { button, h, keep } from '../../dom.js';
 import { isolate, personIn } from '../../logic/names.js';
+import { textFor } from '../../logic/texts.js';
 import { confirm } from '../../parts/dialog.js';
 import { field, form, section } from '../../parts/forms.js';
 import { t } from '../../settings.js';
@@ -130,7 +131,7 @@ class Links extends View {
       await client.connection.ask('revoke_invitation', { id }).finally(() => this.#fetch());
     };
     const label = texts.linkBy(client.people.inSentence(by));
-    const why = obstacle && (t.logins.invitations.obstacles[obstacle] ?? obstacle);
+    const why = obstacle && (textFor(t.logins.invitations.obstacles, obstacle) ?? obstacle);
     return h('li', { class: 'card' },
       why ? h('p', null, `${label} · ${why}`) : linkField(`invitation-${id}`, label, invitation),
       guest_of && h('p', { class: 'for-guests' }, t.accounts.guest.linkFor(guest_of.map((name) => `#${isolate(name)}`), endText(guest_until))),

@@ -1,5 +1,6 @@
 /** Draws an element of any type, and the input block around one. */
 import { h } from '../../dom.js';
+import { swapDecimalSign } from '../../logic/blocks/layout.js';
 import { t } from '../../settings.js';
 import { drawButton, drawFeedback, drawOverflow } from './buttons.js';
 import { drawChecks, drawTextField, drawTimeField, isSentBy } from './fields.js';
@@ -41,12 +42,15 @@ export function drawElement(surface, field) {
   }
 }
 
+/** @param {import('../../logic/blocks/problems.js').Problem} problem @returns {string} */
+const problemText = ({ name, limit }) => t.blocks.problems[name](typeof limit === 'string' ? swapDecimalSign(limit, t.blocks.decimalSign) : limit);
+
 /** @param {Surface} surface @param {Field} field @returns {HTMLElement} */
 export function drawInput(surface, field) {
   const { form, client, host } = surface;
   const { block: { label = '', hint, optional }, element } = field;
   const error = form.errors.get(field.block_id);
-  const sentence = typeof error === 'object' ? t.blocks.problems(error.limit)[error.name] : error;
+  const sentence = typeof error === 'object' ? problemText(error) : error;
   const left = element.max_length ? element.max_length - [...form.get(field)[0] ?? ''].length : Infinity;
   const hints = [hint, isSentBy(field, 'enter') && t.blocks.pressEnter, element.responds && t.blocks.responds(client.people.inSentence(host.bot))];
   return h('div', { class: error === undefined ? 'field block-input' : 'field block-input has-error' },
@@ -54,7 +58,7 @@ export function drawInput(surface, field) {
       surface.drawPlain(label), optional && h('span', { class: 'hint' }, ` ${t.blocks.optional}`)),
     drawElement(surface, field),
     h('div', { class: 'notes', id: surface.idOf(field, 'notes'), 'aria-live': 'off' },
-      left <= FEW_LEFT && h('span', { class: left < 0 ? 'error' : 'hint' }, t.blocks.left(left)),
+      left <= FEW_LEFT && h('span', { class: left < 0 ? 'error' : 'hint' }, left < 0 ? t.blocks.tooMany(-left) : t.blocks.left(left)),
       sentence && h('p', { class: 'error', role: 'alert', dir: 'auto' }, sentence),
       hints.map((text) => text && h('p', { class: 'hint', dir: 'auto' }, surface.drawPlain(text)))));
 }

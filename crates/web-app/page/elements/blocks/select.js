@@ -124,7 +124,7 @@ function openPicker(surface, field, anchor) {
       return button([label, icon('close')], () => toggle(value), '', { 'aria-label': t.people.drop(label) });
     };
     redraw(chips, [...chosen.values()].map(drawChip), chosen.size >= most && h('p', { class: 'hint', role: 'status' }, t.blocks.most(most)));
-    picker.update(list(), suggestions && t.blocks.suggestions(client.people.inSentence(surface.host.bot), min_length)[suggestions.state]);
+    picker.update(list(), suggestions && t.blocks.suggestions[suggestions.state]({ bot: client.people.inSentence(surface.host.bot), least: min_length }));
   }
 
   picker.dialog.addEventListener('close', () => {

@@ -1,5 +1,6 @@
 import { h } from '../../dom.js';
 import { isPressed, sendsActions } from '../../logic/blocks/layout.js';
+import { textFor } from '../../logic/texts.js';
 import { choose } from '../../parts/dialog.js';
 import { t } from '../../settings.js';
 import { drawTree } from '../formatted.js';
@@ -33,7 +34,7 @@ const PAUSE = 700;
 export const idsOf = ({ block_id, element: { action_id } }) => ({ block_id, action_id });
 
 /** What a field is called. @param {Field} field @returns {string} */
-export const nameOf = ({ block, element }) => (block.type === 'input' && block.label) || element.label || t.blocks.names[element.type] || t.blocks.choose;
+export const nameOf = ({ block, element }) => (block.type === 'input' && block.label) || element.label || textFor(t.blocks.names, element.type) || t.blocks.choose;
 
 /** Connects the elements of one form with its host. It dispatches `change` when they must be drawn again. */
 export class Surface extends EventTarget {

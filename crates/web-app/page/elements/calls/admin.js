@@ -35,7 +35,7 @@ class CallTest extends View {
     if (this.#test && !isRunning) this.dataset.outcome = outcome;
     else delete this.dataset.outcome;
     return [section({ title: texts.title, hint: texts.hint },
-      address && h('p', null, texts.destination(address, port)),
+      address && h('p', null, texts.destination(address, String(port))),
       button(texts.start, () => this.#start(), 'primary', { name: 'test-call', 'aria-disabled': isRunning }),
       h('ul', { class: 'call-checks', 'aria-live': 'polite' }, checks.map(drawCheck)),
       h('p', { role: 'status' }, this.#test && texts[outcome]))];

@@ -20,7 +20,7 @@ export async function addressee({ client }, { kind, word, rest }) {
   // Nothing follows the name of whom one adds, so `/invite Jo Lima` cannot mean Jo.
   const whole = kind === 'message' || kind === 'remind' ? [] : found.filter((one) => !one.rest);
   if (whole.length === 1) return whole[0];
-  if (found.length > 1) throw complaint(t.commands.several(word, found.map(({ user }) => user)));
+  if (found.length > 1) throw complaint(t.commands.several(word, found.map(({ user }) => user), found[0].user));
   if (!found.length) throw complaint(t.commands.nobody(rest.split(/\s/, 1)[0]));
   return found[0];
 }

@@ -31,6 +31,6 @@ function editHandle({ handles }, channel) {
   const fields = [
     field(texts.title, input, present ? texts.removeHint : texts.hint), !!channel.isPrivate && warning(texts.visible), channelNote(channel, 'handle'),
   ];
-  const refusals = { bad_request: texts.invalid, user_exists: texts.refusals.handle_taken };
+  const refusals = { bad_request: texts.invalid, user_exists: t.errors.handle_taken };
   ask({ title: texts.title, text: texts.text, action: t.save }, fields, () => handles.set(channel.name, personIn(input.value)).catch(explain(refusals)));
 }

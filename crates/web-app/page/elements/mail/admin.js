@@ -95,7 +95,7 @@ class MailSection extends View {
     const send = async () => {
       this.#test = undefined;
       this.update();
-      const answer = await client.connection.ask('test_mail', { email: input.value, language: mailLanguage }).catch(explain({ bad_request: t.mail.invalid }));
+      const answer = await client.connection.ask('test_mail', { email: input.value, language: mailLanguage(client) }).catch(explain({ bad_request: t.mail.invalid }));
       this.#test = answer.index;
       this.#refresh();
     };

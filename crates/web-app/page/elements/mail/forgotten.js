@@ -2,7 +2,7 @@ import { h } from '../../dom.js';
 import { field, form } from '../../parts/forms.js';
 import { call } from '../../session.js';
 import { t } from '../../settings.js';
-import { mailLanguage } from './language.js';
+import { pageLanguage } from './language.js';
 
 const texts = t.mail.forgotten;
 
@@ -15,7 +15,9 @@ export function forgottenForm(user, hasExpired) {
   const result = h('p', { class: 'mail-result', role: 'status' });
   const submit = async () => {
     result.textContent = '';
-    await call('api/v1/forgot_password', 'POST', { account: input.value.trim(), language: mailLanguage });
+    const request = (/** @type {string} */ language) => call('api/v1/forgot_password', 'POST', { account: input.value.trim(), language });
+    // During a rolling upgrade, a gateway or a servidor may not know the language.
+    await request(pageLanguage).catch((failure) => (failure.reason === 'bad_request' ? request('en') : Promise.reject(failure)));
     result.textContent = texts.sent;
   };
   return form(submit, h('h1', null, hasExpired ? texts.expired : t.login.forgotten), h('p', { class: 'hint' }, hasExpired ? texts.expiredHint : texts.hint),

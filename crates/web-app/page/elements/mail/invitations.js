@@ -18,14 +18,14 @@ const texts = t.mail.invite;
 /** The refusals that concern one address. After any other, the rest of a list would fail too. @type {Record<string, string>} */
 const OF_ADDRESS = {
   bad_request: t.mail.invalid,
-  address_taken: t.mail.refusals.address_taken,
+  address_taken: t.errors.address_taken,
   account_deactivated: texts.deactivated,
-  no_free_place: t.mail.refusals.no_free_place,
+  no_free_place: t.errors.no_free_place,
 };
 
 /** @param {Client} client @param {object} keys @returns {Promise<void>} */
 async function invite(client, keys) {
-  await client.connection.ask('mail_invitation', { ...keys, language: mailLanguage }).catch((failure) => Promise.reject(whyNoInvitation(client, failure)));
+  await client.connection.ask('mail_invitation', { ...keys, language: mailLanguage(client) }).catch((failure) => Promise.reject(whyNoInvitation(client, failure)));
 }
 
 /** @param {Client} client @param {import('../../logic/invitation.js').Invitation} invitation @returns {Promise<void>} */

@@ -17,11 +17,11 @@ import { mailLanguage } from './language.js';
 
 const texts = t.mail.own;
 
-/** @param {string} [value] what the form begins with @returns {Promise<void>} */
-async function requestAddress(value) {
+/** @param {import('../../logic/client.js').Client} client @param {string} [value] what the form begins with @returns {Promise<void>} */
+async function requestAddress(client, value) {
   const email = addressInput('address', { value, required: true, autofocus: true });
   const password = passwordInput();
-  const request = () => withCode((code) => askSession('request_email', { email: email.value, password: password.value, language: mailLanguage, code }))
+  const request = () => withCode((code) => askSession('request_email', { email: email.value, password: password.value, language: mailLanguage(client), code }))
     .catch(explain({ wrong_password: t.settings.wrongPassword, bad_request: t.mail.invalid }));
   const fields = [field(t.accounts.email.label, email), field(t.settings.currentPassword, password)];
   if (!(await ask({ title: t.accounts.email.label, text: texts.requestText, action: t.mail.forgotten.send }, fields, request).isDone)) return;
@@ -30,10 +30,11 @@ async function requestAddress(value) {
 }
 
 /** The button with which users set or confirm their own address, if they may. @param {import('../../logic/client.js').Client} client @returns {HTMLElement | false} */
-export function addressButton({ mail: { state } }) {
+export function addressButton(client) {
+  const { state } = client.mail;
   const confirms = state.unconfirmed && !state.suspended;
   const label = confirms ? t.mail.links.confirm : state.email ? texts.change : texts.add;
-  const request = () => requestAddress(confirms ? state.email : '');
+  const request = () => requestAddress(client, confirms ? state.email : '');
   return !!state.enabled && !!state.may_choose && button(label, request, '', { name: 'request-email' });
 }
 

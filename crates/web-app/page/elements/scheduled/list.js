@@ -3,6 +3,7 @@ import { button, h, icon, reconcile } from '../../dom.js';
 import { summaryOf } from '../../logic/files/display.js';
 import { isolate } from '../../logic/names.js';
 import { labelOf } from '../../logic/store.js';
+import { textFor } from '../../logic/texts.js';
 import { confirm, openDialog } from '../../parts/dialog.js';
 import { badge, row } from '../../parts/row.js';
 import { routeTo } from '../../route.js';
@@ -22,7 +23,7 @@ import { whenText } from './time-choice.js';
 const texts = t.scheduled;
 
 /** @param {string} reason @returns {string} */
-const whyReturned = (reason) => texts.reasons[reason] ?? t.errorText({ reason, description: texts.otherReason(reason) });
+const whyReturned = (reason) => textFor(texts.reasons, reason) ?? t.errorText({ reason, description: texts.otherReason(reason) });
 
 /** @param {Scheduled} scheduled @returns {HTMLElement} */
 const excerptOf = ({ message, files }) => h('blockquote', { class: 'excerpt' }, h('p', { dir: 'auto' }, summaryOf(message, files)));

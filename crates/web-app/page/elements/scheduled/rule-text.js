@@ -1,15 +1,16 @@
 import { deviceZone } from '../../logic/scheduled/recurrence.js';
-import { dayName, WEEK } from '../../parts/weekdays.js';
+import { WEEK } from '../../parts/weekdays.js';
 import { t } from '../../settings.js';
 
 const texts = t.repeats;
+const SHORTEST_MONTH = 28;
 
 /** @param {import('../../logic/scheduled/recurrence.js').Days} days @returns {string} */
 function daysText({ weekdays = [], day_of_month }) {
-  if (day_of_month) return texts.monthly(day_of_month);
+  if (day_of_month) return (day_of_month > SHORTEST_MONTH ? texts.monthlyOrLast : texts.monthly)(day_of_month);
   if (weekdays.length === WEEK.length) return texts.everyDay;
   if (weekdays.join() === WEEK.slice(0, 5).join()) return texts.everyWeekday;
-  return texts.weekly(new Intl.ListFormat(t.locale).format(weekdays.map((day) => dayName(day, 'long'))));
+  return texts.weekly(weekdays.map((day) => texts.days[day - 1]), weekdays[0]);
 }
 
 /** Says how something repeats, and in which zone unless that is the device's. @param {import('../../logic/scheduled/recurrence.js').Recurrence} rule @returns {string} */

@@ -38,7 +38,7 @@ export function timeField(first) {
     if (!input.validity.valid) throw complaint(texts.needsTime);
     if (!momentsAt(input.value).length) throw complaint(texts.skipped);
     const at = chosen();
-    if (!at || at.getTime() <= Date.now()) throw complaint(texts.refusals.time_has_passed);
+    if (!at || at.getTime() <= Date.now()) throw complaint(t.errors.time_has_passed);
     return at;
   };
   input.addEventListener('input', describe);

@@ -1,4 +1,3 @@
-import { isolate } from '../names.js';
 import { newId } from '../outbox.js';
 import { DOUBTFUL, RequestError, UNDECIDED } from '../request-error.js';
 import { pause, within } from '../waits.js';
@@ -57,10 +56,10 @@ function addressOf(source, { block_id, action_id, isPress }) {
   return { block_id, action_id, target: source.target, proof: source.proof, expect: { revision } };
 }
 
-/** @param {typeof import('../../texts/pt-BR.js').default} t @param {import('../people.js').People} people @param {Interaction} interaction @returns {string} */
+/** @param {import('../texts.js').Texts} t @param {import('../people.js').People} people @param {Interaction} interaction @returns {string} */
 export function describeInteraction(t, people, { state, bot, label, failure }) {
   if (state === 'answered') return '';
-  const sentence = t.bots.states[state](label ? `“${isolate(label)}”` : t.bots.press, people.inSentence(bot));
+  const sentence = t.bots.states[state](label ? t.quoted(label) : t.bots.press, people.inSentence(bot));
   return failure ? `${sentence} ${t.errorText(failure)}` : sentence;
 }
 

@@ -24,6 +24,9 @@ const VOICE_NAME = /^(Voice message|Mensagem de voz) \d{4}-\d\d-\d\d \d\d\.\d\d\
 /** @param {{name: string}} file @returns {boolean} */
 export const isVoiceMessage = ({ name }) => VOICE_NAME.test(name);
 
+/** How the name of a recording begins. It is in no catalogue, since pages of all languages must recognize it. @param {string} language */
+export const voiceName = (language) => (language === 'pt-BR' ? 'Mensagem de voz' : 'Voice message');
+
 /** @param {FileInfo} file @returns {boolean} */
 export const isPicture = ({ type }) => !!type?.startsWith('image/');
 

@@ -1,5 +1,11 @@
 import { refresher } from '../refresher.js';
 
+/**
+ * The language, or English until the chat can store it.
+ * @param {string} language @param {import('../features.js').Features} features @returns {string}
+ */
+export const storableLanguage = (language, features) => (language === 'pt' || features.knowsLanguageTags ? language : 'en');
+
 /** Whether the chat sends e-mail, and what the user has chosen about that. */
 export class OwnMail {
   /**
@@ -31,11 +37,11 @@ export class OwnMail {
 
   /** @returns {Promise<void>} */
   async #fetch() {
-    const { connection, drawer } = this.#client;
+    const { connection, drawer, features } = this.#client;
     const { enabled, email, unconfirmed, suspended, may_choose, unread, language: stored } = await connection.ask('own_mail');
     this.state = { enabled, email, unconfirmed, suspended, may_choose, unread, language: stored };
-    const { language } = this;
-    if (!enabled || !language) return;
+    if (!enabled || !this.language) return;
+    const language = storableLanguage(this.language, features);
     // Only a change on this device counts, and once for each page. Otherwise devices and tabs in two languages would take turns.
     const hasChanged = (drawer.get('mail_language') ?? language) !== language;
     if (!stored || (hasChanged && stored !== language)) await this.choose({ language });

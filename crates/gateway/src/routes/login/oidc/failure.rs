@@ -1,4 +1,4 @@
-//! Why a login has failed. The page has a sentence for each cause, in `texts/sso`.
+//! Why a login has failed. The page has a sentence for each cause, under `sso-failures` in the catalogues.
 
 use axum::Json;
 use axum::http::StatusCode;
@@ -96,13 +96,9 @@ mod tests {
 
     #[test]
     fn the_page_has_a_sentence_for_each_cause() {
-        for texts in [
-            include_str!("../../../../../web-app/page/texts/sso/en.js"),
-            include_str!("../../../../../web-app/page/texts/sso/pt-BR.js"),
-        ] {
-            for word in Cause::iter().map(<&str>::from) {
-                assert!(texts.contains(&format!(" {word}: '")), "{word}");
-            }
+        let english = include_str!("../../../../../texts/languages/en.ftl");
+        for word in Cause::iter().map(<&str>::from) {
+            assert!(english.contains(&format!("\nsso-failures-{word} =")), "{word}");
         }
     }
 }

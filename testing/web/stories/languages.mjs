@@ -1,0 +1,87 @@
+/** The page in other languages than English and Portuguese. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import * as route from '../../../crates/web-app/page/route.js';
+import { findCutTexts, inspectInBothSizes } from '../inspect.mjs';
+import { go, LANGUAGES, open, PHONE, say, settled, WIDE } from '../people.mjs';
+import { address, arrive, arriveAsAdmin, browser, gone, LONG, meet, openDetails, openSettings } from '../stage.mjs';
+
+const { de, en, es, fr } = LANGUAGES;
+
+const speaks = (page, language) => page.waitForSelector(`html[lang="${language}"]:not(:has(.splash))`);
+
+test('the page follows the browser until somebody chooses, and loads one language', async (context) => {
+  const page = await open(browser, 'about:blank', { locale: 'es-MX' });
+  context.after(() => page.context().close());
+  const loaded = [];
+  page.on('request', (request) => loaded.push(...request.url().match(/texts-[a-z]+/) ?? []));
+  await page.goto(address);
+  await page.waitForSelector(`[type=submit]:text-is("${es.login.enter}")`);
+  assert.deepEqual(loaded, ['texts-es']);
+  assert.deepEqual(await page.locator('.languages button').allTextContents(), ['Deutsch', 'English', 'Français', 'Português']);
+  await inspectInBothSizes(page, 'languages-login');
+
+  await page.click('.languages [lang=fr]');
+  await speaks(page, 'fr');
+  await page.goto('about:blank');
+  await page.goto(address);
+  await page.waitForSelector(`[type=submit]:text-is("${fr.login.enter}")`);
+});
+
+test('a language that Papo lacks gets English, and the settings change it', async (context) => {
+  const page = await open(browser, address, { locale: 'ja' });
+  context.after(() => page.context().close());
+  await page.waitForSelector(`[type=submit]:text-is("${en.login.enter}")`);
+
+  const reader = await arrive(context, 'Liesel', { locale: 'en' });
+  await meet('sprachen', reader);
+  await say(reader, 'Hallo');
+  await settled(reader, 'Hallo');
+  await openSettings(reader, 'appearance');
+  await reader.selectOption('[name=language]', 'de');
+  await speaks(reader, 'de');
+  await reader.waitForSelector(`papo-timeline :text-is("${de.timeline.today}")`);
+  assert.match(await reader.textContent('article:has-text("Hallo") time'), /^\d\d?:\d\d$/);
+});
+
+for (const locale of ['de', 'es', 'fr']) {
+  test(`no screen cuts a text off: ${locale}`, locale === 'de' ? {} : LONG, async (context) => {
+    const page = await arriveAsAdmin(context, `Leitora ${locale}`, { locale });
+    const cut = [];
+    const look = async (name) => {
+      for (const { viewport } of [PHONE, WIDE]) {
+        await page.setViewportSize(viewport);
+        if (process.env.SCREENSHOTS) await page.screenshot({ path: `${process.env.SCREENSHOTS}/${locale}-${name.replaceAll(/\W/g, '')}-${viewport.width}.png` });
+        cut.push(...(await page.evaluate(findCutTexts)).map((text) => `${name} at ${viewport.width}: ${text}`));
+      }
+    };
+    const lookAtTabs = async (dialog) => {
+      await page.waitForSelector('dialog [data-tab]');
+      for (const tab of await page.$$eval('dialog [data-tab]', (all) => all.map(({ dataset }) => dataset.tab))) {
+        await page.click(`dialog [data-tab=${tab}]`);
+        await look(`${dialog}-${tab}`);
+      }
+      await page.keyboard.press('Escape');
+      await gone(page, 'dialog');
+    };
+
+    await meet(`telas-${locale}`, page);
+    await say(page, 'Hallo');
+    await settled(page, 'Hallo');
+    await look('channel');
+    await openDetails(page, 'about');
+    await lookAtTabs('details');
+    await openSettings(page, 'profile');
+    await lookAtTabs('settings');
+
+    await go(page, route.ADMIN);
+    await page.waitForSelector('papo-admin nav a');
+    const sections = await page.$$eval('papo-admin nav a', (all) => all.map((link) => link.getAttribute('href')));
+    for (const hash of [...Object.values(route).filter((value) => typeof value === 'string' && value !== route.SETUP), ...sections]) {
+      await go(page, hash);
+      await gone(page, `main :text-is("${LANGUAGES[locale].loading}")`);
+      await look(hash);
+    }
+    assert.deepEqual(cut, []);
+  });
+}
