@@ -19,16 +19,22 @@ export async function findViolations() {
   }
 }
 
-/** Runs in the page. The texts that run out of their control, or out of the screen where nothing scrolls to them. */
+/** Runs in the page. The texts that run out of their control or the screen, or have a word that is split over two lines. */
 export function findCutTexts() {
-  const scrolls = (element) => !!element && (/auto|scroll/.test(getComputedStyle(element).overflowX) && element.matches('nav, pre, [role=tablist], .scrolls') || scrolls(element.parentElement));
+  const splitsWord = ({ childNodes }) => [...childNodes].filter((node) => node instanceof Text).some((node) =>
+    [...node.data.matchAll(/\p{L}{2,}/gu)].some(({ 0: word, index }) => {
+      const range = new Range();
+      range.setStart(node, index);
+      range.setEnd(node, index + word.length);
+      return new Set([...range.getClientRects()].map(({ top }) => top)).size > 1;
+    }));
   const isCut = (element) => {
     const { left, right, width } = element.getBoundingClientRect();
     if (width <= 1 || !element.checkVisibility({ visibilityProperty: true, opacityProperty: true })) return false;
     const runsOut = element.clientWidth > 0 && element.scrollWidth > element.clientWidth + 1 && getComputedStyle(element).textOverflow !== 'ellipsis';
-    return runsOut || ((left < -1 || right > innerWidth + 1) && !scrolls(element));
+    return runsOut || left < -1 || right > innerWidth + 1 || splitsWord(element);
   };
-  const candidates = document.querySelectorAll('a, button, dt, h1, h2, h3, label, legend, p, select, summary, th');
+  const candidates = document.querySelectorAll(':is(a, button, dt, h1, h2, h3, label, legend, p, select, span, summary):not(:is(code, pre, .text) *)');
   return [...candidates].filter((element) => element.innerText?.trim() && isCut(element)).map(({ innerText }) => innerText.slice(0, 60));
 }
 

@@ -2340,9 +2340,9 @@ logins-doubles-unconfirmed = not confirmed
 logins-doubles-isRemoved = { $name } is deactivated
 logins-doubles-decide = Decide
 logins-doubles-same = Same person
-logins-doubles-sameText = Deactivating one account then deactivates both. If your company’s directory has ended one already, the other ends now.
+logins-doubles-questions-same = Deactivating one account then deactivates both. If your company’s directory has ended one already, the other ends now.
 logins-doubles-different = Different people
-logins-doubles-differentText = The pair leaves this list, and deactivating one of the accounts leaves the other active.
+logins-doubles-questions-different = The pair leaves this list, and deactivating one of the accounts leaves the other active.
 logins-doubles-keep = Keep only { $name }
 # ($name, $other)
 logins-doubles-keepText = { $other } is deactivated, and its single sign-on enters { $name } from now on, with the private messages there. No message moves.

@@ -54,7 +54,9 @@ impl Catalogue {
         let source = source.trim_start_matches('\u{feff}');
         let resource = parser::parse(source.to_owned()).map_err(|(_, errors)| {
             let error = &errors[0];
-            let line = source.bytes().take(error.pos.start).filter(|byte| *byte == b'\n').count() + 1;
+            // A missing brace is noticed only in the next text, so this is the first line of the broken one.
+            let start = error.slice.as_ref().unwrap_or(&error.pos).start;
+            let line = source.bytes().take(start).filter(|byte| *byte == b'\n').count() + 1;
             format!("{tag}.ftl:{line}: {error}")
         })?;
         let messages = resource.body.into_iter().filter_map(|entry| match entry {

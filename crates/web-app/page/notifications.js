@@ -58,7 +58,7 @@ const WORKER = /** @type {any} */ (window).trustedTypes?.createPolicy('papo', { 
  */
 function registration() {
   registering ??= (async () => {
-    await within(noteForWorker('language', language), NOTE_PATIENCE);
+    await within(noteForWorker('language', language, `${PAGE.href}language`), NOTE_PATIENCE);
     const found = await navigator.serviceWorker?.register(WORKER);
     const starting = found?.installing ?? found?.waiting;
     while (starting && !found.active && starting.state !== 'redundant') {
@@ -199,11 +199,14 @@ async function close(isObsolete) {
 /** Deletes the lists of messages that have rung. @returns {Promise<unknown>} */
 const forgetRung = async () => Promise.allSettled([rung.clear(), window.caches?.delete(RUNG_BY_WORKER)]);
 
-/** The worker cannot read the page's storage, so this goes into a cache. @param {string} subject @param {string} [note] @returns {Promise<void>} */
-async function noteForWorker(subject, note) {
+/**
+ * The worker cannot read the page's storage, so this goes into a cache.
+ * @param {string} subject @param {string | undefined} note @param {string} [key] @returns {Promise<void>}
+ */
+async function noteForWorker(subject, note, key = PAGE.href) {
   const name = `papo-${subject}:${PAGE.href}`;
   try {
-    if (note) await (await caches.open(name)).put(PAGE, new Response(note));
+    if (note) await (await caches.open(name)).put(key, new Response(note));
     else await caches.delete(name);
   } catch {
     // Without storage, the worker keeps no page, and only an open one renews the subscription.

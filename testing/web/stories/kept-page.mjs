@@ -113,14 +113,14 @@ test('after one visit the page opens without a network, and an upgrade and a rol
 test('the device keeps the language in use, and opens in that while a newly chosen one cannot be fetched', async (context) => {
   const proxy = await startProxy(context);
   const page = await firstVisit(context, proxy);
-  const speaks = (language) => page.waitForSelector(`html[lang="${language}"] papo-login`);
+  const speaks = (language) => page.waitForSelector(`html[lang="${language}"]:not(:has(.splash))`);
   proxy.intercept = cut;
   await Promise.all([page.waitForEvent('load'), page.click('.languages [lang=de]')]);
   await speaks('pt-BR');
 
   proxy.intercept = () => false;
   await page.reload();
-  await speaks('de');
+  await page.waitForSelector('html[lang=de] papo-login');
   await eventually(async () => {
     const files = await page.evaluate(async () => (await (await caches.open(`papo-page:${location.href}`)).keys()).map(({ url }) => url));
     assert.deepEqual(files.join().match(/texts-[a-z]+/g), ['texts-de']);

@@ -16,7 +16,7 @@ test('the page follows the browser until somebody chooses, and loads one languag
   const loaded = [];
   page.on('request', (request) => loaded.push(...request.url().match(/texts-[a-z]+/) ?? []));
   await page.goto(address);
-  await page.waitForSelector(`[type=submit]:text-is("${es.login.enter}")`);
+  await page.waitForSelector(`label :text-is("${es.login.name}")`);
   assert.deepEqual(loaded, ['texts-es']);
   assert.deepEqual(await page.locator('.languages button').allTextContents(), ['Deutsch', 'English', 'Français', 'Português']);
   await inspectInBothSizes(page, 'languages-login');
@@ -25,13 +25,13 @@ test('the page follows the browser until somebody chooses, and loads one languag
   await speaks(page, 'fr');
   await page.goto('about:blank');
   await page.goto(address);
-  await page.waitForSelector(`[type=submit]:text-is("${fr.login.enter}")`);
+  await page.waitForSelector(`label :text-is("${fr.login.name}")`);
 });
 
 test('a language that Papo lacks gets English, and the settings change it', async (context) => {
   const page = await open(browser, address, { locale: 'ja' });
   context.after(() => page.context().close());
-  await page.waitForSelector(`[type=submit]:text-is("${en.login.enter}")`);
+  await page.waitForSelector(`html[lang=en] label :text-is("${en.login.name}")`);
 
   const reader = await arrive(context, 'Liesel', { locale: 'en' });
   await meet('sprachen', reader);
@@ -46,7 +46,7 @@ test('a language that Papo lacks gets English, and the settings change it', asyn
 
 for (const locale of ['de', 'es', 'fr']) {
   test(`no screen cuts a text off: ${locale}`, locale === 'de' ? {} : LONG, async (context) => {
-    const page = await arriveAsAdmin(context, `Leitora ${locale}`, { locale });
+    const page = await arriveAsAdmin(context, `Leitora ${locale}`, { locale, reducedMotion: 'reduce' });
     const cut = [];
     const look = async (name) => {
       for (const { viewport } of [PHONE, WIDE]) {

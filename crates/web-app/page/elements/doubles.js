@@ -93,7 +93,7 @@ export class Doubles extends Review {
   #choices({ user, other, confirmed }, names) {
     const { client } = this;
     /** @param {'same' | 'different'} verdict */
-    const decide = (verdict) => ask({ title: names, text: texts[`${verdict}Text`], action: texts[verdict] }, [],
+    const decide = (verdict) => ask({ title: names, text: texts.questions[verdict], action: texts[verdict] }, [],
       () => this.#send('twin', { user, other, same: verdict === 'same' }));
     const keepable = [[user, other], [other, user]].filter(([kept]) => !client.people.get(kept)?.removed);
     return [

@@ -9,7 +9,7 @@ export const languageOf = (url) => /\/assets\/texts-([\w-]+)-\w+\.js$/.exec(url)
 
 /** Leaves out the texts of other languages than the page's. All stay while that is unknown. @param {string[]} assets @returns {Promise<string[]>} */
 export async function neededAssets(assets) {
-  const language = await caches.match(scope, { cacheName: NOTE }).then((note) => note?.text(), () => undefined);
+  const language = await caches.match(`${scope}language`, { cacheName: NOTE }).then((note) => note?.text(), () => undefined);
   if (!language || !assets.some((url) => languageOf(url) === language)) return assets;
   return assets.filter((url) => (languageOf(url) ?? language) === language);
 }
