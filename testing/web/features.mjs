@@ -76,6 +76,7 @@ import './stories/voice.mjs';
 import './stories/previews.mjs';
 import './stories/mail.mjs';
 import './stories/languages.mjs';
+import './stories/later.mjs';
 import './stories/current.mjs';
 // This story stops all servidores for a moment.
 import './stories/health.mjs';

@@ -48,7 +48,8 @@ class Reader {
   async serve() {
     const { page, last } = this;
     while (page.open('about').length) await page.answer('about', { users: ['ana', 'bia'], private: false, group: this.isGroup });
-    for (const { around = last } of page.open('messages')) {
+    while (page.open('messages').length) {
+      const [{ around = last }] = page.open('messages');
       const [first, end] = [Math.max(1, around - 60), Math.min(last, around + 60)];
       await page.answer('messages', { index: last, messages: range(first, end).map((index) => this.whole(index)), older: first > 1, newer: end < last });
     }
@@ -93,6 +94,20 @@ test('a conversation opens at the first of thousands of unread messages, and the
   assert.deepEqual([ana.visit.line, ana.visit.leftUnread], [80, undefined]);
   await ana.comeBack();
   assert.deepEqual([ana.visit.start.index, ana.visit.line], [75, 90]);
+});
+
+test('the newest page is asked for beside the counts, shows only after them, and serves unless the unread messages begin earlier', async () => {
+  for (const [upto, requests] of [[200, []], [180, []], [80, [81]]]) {
+    const page = await Session.open();
+    const { feed } = page.client.store.get(ID);
+    page.client.show(ID);
+    const ana = Object.assign(new Reader(), { page, upto, last: 200 });
+    await page.answer('messages', { index: 200, messages: range(141, 200).map((index) => ana.whole(index)), older: true, newer: false });
+    assert.deepEqual(feed.entries, []);
+    await ana.report();
+    await page.wait(20);
+    assert.deepEqual([page.open('messages').map(({ around }) => around), feed.entries.length], [requests, requests.length ? 0 : 60], `read up to ${upto}`);
+  }
 });
 
 test('a cached feed that has lost its first unread message is fetched again', async () => {

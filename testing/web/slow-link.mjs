@@ -9,11 +9,14 @@ const SLICE = 8192;
 /**
  * Starts the proxy. All connections share its rate, and each begins with a round trip for TCP's handshake. It has no loss and no slow start.
  * @param {string} target @param {{roundTrip: number, bitsPerSecond: number}} network the round trip is in milliseconds
- * @returns {Promise<{address: string, traffic: {requests: string[], bytes: number}, reset: () => void, close: () => void}>}
+ * @returns {Promise<{address: string, traffic: {requests: string[], bytes: number}, bytesUntil: (time: number) => number, reset: () => void,
+ *   close: () => void}>}
  */
 export async function slowLink(target, { roundTrip, bitsPerSecond }) {
   const { hostname, port } = new URL(target);
   const traffic = { requests: [], bytes: 0 };
+  /** When each slice has reached the browser, and its size. */
+  let arrivals = [];
   const sockets = new Set();
   const [up, down] = [{ freeAt: 0 }, { freeAt: 0 }];
 
@@ -29,7 +32,10 @@ export async function slowLink(target, { roundTrip, bitsPerSecond }) {
     from.on('data', (data) => {
       for (let at = 0; at < data.length; at += SLICE) {
         const slice = data.subarray(at, at + SLICE);
-        deliver(slice.length, () => to.write(slice));
+        deliver(slice.length, () => {
+          if (line === down) arrivals.push([Date.now(), slice.length]);
+          to.write(slice);
+        });
       }
     });
     from.on('error', () => {}).on('close', () => deliver(0, () => to.end()));
@@ -49,10 +55,12 @@ export async function slowLink(target, { roundTrip, bitsPerSecond }) {
     for (const socket of sockets) socket.destroy();
     sockets.clear();
     Object.assign(traffic, { requests: [], bytes: 0 });
+    arrivals = [];
   };
+  const bytesUntil = (time) => arrivals.reduce((sum, [at, bytes]) => (at <= time ? sum + bytes : sum), 0);
   const close = () => {
     server.close();
     reset();
   };
-  return { address: `http://${hostname}:${server.address().port}`, traffic, reset, close };
+  return { address: `http://${hostname}:${server.address().port}`, traffic, bytesUntil, reset, close };
 }

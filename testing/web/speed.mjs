@@ -18,10 +18,10 @@ import { slowLink } from './slow-link.mjs';
 const { CHROMIUM, PREVIOUS, ROUNDS = 5, WITH_LOCAL_PORTS } = process.env;
 const NETWORK = { roundTrip: 150, bitsPerSecond: 10e6 };
 const MESSAGES = 60;
-/** Requests count until so many milliseconds after the channel shows, since browsers put off checking the service worker. */
+/** The whole visit lasts so many milliseconds longer than the wait for the channel, since browsers put off checking the service worker. */
 const AFTERWARDS = 3000;
 
-/** @typedef {{time: number, requests: string[], bytes: number}} Visit */
+/** @typedef {{time: number, firstBytes: number, requests: string[], bytes: number}} Visit */
 /** @typedef {{name: string, link: object, cookie: object, first: Visit[], later: Visit[]}} Subject */
 
 /** Where browsers find a `papo local`. @param {number} ports its lowest port @returns {string} */
@@ -86,10 +86,10 @@ async function visit(context, link) {
   await pause(1000);
   link.reset();
   await page.goto(`${link.address}/#/c/equipe`, { waitUntil: 'commit' });
-  const time = Math.round(await page.evaluate(() => window.shownAt));
+  const { time, timeOrigin } = await page.evaluate(async () => ({ time: await window.shownAt, timeOrigin: performance.timeOrigin }));
   await pause(AFTERWARDS);
   await page.close();
-  return { time, ...link.traffic };
+  return { time: Math.round(time), firstBytes: link.bytesUntil(timeOrigin + time), ...link.traffic };
 }
 
 /** Makes a first visit and two later ones in a new browser. @param {Subject} subject */
@@ -109,11 +109,14 @@ const timesOf = (visits) => visits.map(({ time }) => time).sort((a, b) => a - b)
 /** @param {Visit[]} visits @returns {number} */
 const median = (visits) => timesOf(visits)[visits.length >> 1];
 
+/** @param {Visit[]} visits @returns {number} the bytes until the first message */
+const medianBytes = (visits) => visits.map(({ firstBytes }) => firstBytes).sort((a, b) => a - b)[visits.length >> 1];
+
 /** @param {string} name @param {Visit[]} visits */
 function report(name, visits) {
   const [{ requests, bytes }] = [...visits].sort((a, b) => b.requests.length - a.requests.length);
-  console.log(`${name}: median ${median(visits)} ms (${timesOf(visits).join(', ')}); at most ${requests.length} requests, with ${Math.round(bytes / 1000)} kB`);
-  console.log(`  ${requests.join(' ')}`);
+  console.log(`${name}: median ${median(visits)} ms (${timesOf(visits).join(', ')}) and ${Math.round(medianBytes(visits) / 1000)} kB`);
+  console.log(`  in all, at most ${requests.length} requests with ${Math.round(bytes / 1000)} kB: ${requests.join(' ')}`);
 }
 
 const ports = Number(WITH_LOCAL_PORTS);
@@ -130,6 +133,7 @@ for (const { name, link, first, later } of subjects) {
 }
 if (PREVIOUS) {
   const ratio = (kind) => (median(subjects[0][kind]) / median(subjects[1][kind])).toFixed(2);
-  console.log(`relative to ${PREVIOUS}: first visit ${ratio('first')}, later visits ${ratio('later')}`);
+  const bytes = (medianBytes(subjects[0].first) / medianBytes(subjects[1].first)).toFixed(2);
+  console.log(`relative to ${PREVIOUS}: first visit ${ratio('first')}, its bytes ${bytes}, later visits ${ratio('later')}`);
 }
 await stopPrevious?.();

@@ -1,4 +1,4 @@
-//! Joins the page's JavaScript modules into one, which a browser fetches with one request.
+//! Joins the page's JavaScript modules into scripts, each of which a browser fetches with one request.
 //!
 //! Each module becomes a function, in the order in which a browser would run them. Its imports become constants. That keeps the meaning as
 //! long as no export is reassigned and no imports form a cycle, so both are errors. The code is not parsed: imports and exports must begin
@@ -12,14 +12,22 @@ const FORMS: &str = "only these forms are supported, at the start of a line: `im
                      `import a from './file.js';`, `export const|class|function|async function NAME` and `export default {`";
 
 const PREAMBLE: &str =
-    "'use strict';\nconst $modules = [];\nconst $run = () => $modules.forEach((run) => run());\n";
+    "'use strict';\nconst $modules = [];\nconst $run = () => $modules.splice(0).forEach((run) => run());\n";
 
-/// Returns one classic script, whose function `$run` runs `entry` with all that it imports. `read` returns the source at a path.
-pub(crate) fn bundle<'a>(entry: &str, read: &dyn Fn(&str) -> Option<&'a str>) -> Result<String, String> {
+/// Returns a classic script for each entry, with all that it imports and no earlier script has. They must run in this order. The function
+/// `$run` runs the modules that have arrived. `read` returns the source at a path.
+pub(crate) fn bundle<'a, const N: usize>(
+    entries: [&str; N],
+    read: &dyn Fn(&str) -> Option<&'a str>,
+) -> Result<[String; N], String> {
     let mut bundle =
         Bundle { read, modules: BTreeMap::new(), importers: Vec::new(), script: PREAMBLE.to_owned() };
-    bundle.add(entry)?;
-    Ok(bundle.script)
+    let mut scripts = [const { String::new() }; N];
+    for (entry, script) in entries.into_iter().zip(&mut scripts) {
+        bundle.add(entry)?;
+        *script = std::mem::replace(&mut bundle.script, "'use strict';\n".to_owned());
+    }
+    Ok(scripts)
 }
 
 struct Bundle<'a, 'r> {
@@ -152,13 +160,24 @@ mod tests {
     use super::*;
 
     fn join(app: &str) -> Result<String, String> {
-        bundle("app.js", &|path| match path {
+        bundle(["app.js"], &|path| match path {
             "app.js" => Some(app),
             "a.js" => Some("export const a = 1, hidden = 2;"),
             "in/b.js" => Some("import { a } from '../a.js';\nexport default { a };"),
             "loop.js" => Some("import { x } from './app.js';"),
             _ => None,
         })
+        .map(|[script]| script)
+    }
+
+    #[test]
+    fn a_later_script_uses_the_modules_of_the_first() {
+        let [first, later] = bundle(["a.js", "b.js"], &|path| {
+            Some(if path == "a.js" { "export const a = 1;" } else { "import { a } from './a.js';" })
+        })
+        .unwrap();
+        assert!(first.contains("const a = 1;") && !first.contains("b.js"));
+        assert!(later.contains("const { a } = $module0;") && !later.contains("const a = 1;"));
     }
 
     #[test]

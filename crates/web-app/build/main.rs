@@ -11,10 +11,13 @@ use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 use base64::prelude::{BASE64_STANDARD, Engine};
+use brotli::BrotliCompress;
+use brotli::enc::BrotliEncoderParams;
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use sha2::{Digest, Sha256};
 
+use self::bundle::bundle;
 use self::languages::Languages;
 use self::minify::minify;
 
@@ -72,15 +75,19 @@ fn build() -> Result<(), Box<dyn Error>> {
         str::from_utf8(bytes).map_err(|error| format!("{path}: {error}"))
     };
 
-    let join = |entry| bundle::bundle(entry, &|path| text(path).ok()).map(|script| minify(&script));
+    let join = |entry| bundle([entry], &|path| text(path).ok()).map(|[script]| minify(&script));
     // In a microtask, the script as a whole is in no stack trace.
-    let script = format!("{}queueMicrotask($run);\n", join("app.js")?);
+    let [script, later] = bundle(["app.js", "later-parts.js"], &|path| text(path).ok())?
+        .map(|script| format!("{}queueMicrotask($run);\n", minify(&script)));
     let style = minify(&STYLES.into_iter().map(text).collect::<Result<String, _>>()?);
     let script_path = format!("assets/app-{}.js", hash(&script));
+    let later_path = format!("assets/later-{}.js", hash(&later));
     let style_path = format!("assets/style-{}.css", hash(&style));
     let languages = Languages::compile()?;
     let links = languages.links();
-    let version = hash(files.values().map(hash).collect::<String>() + &script_path + &style_path + &links);
+    let version = hash(
+        files.values().map(hash).collect::<String>() + &script_path + &later_path + &style_path + &links,
+    );
     // Browsers install a worker whose text has changed, and only then does Chromium compile the page's script in advance.
     let worker = format!("{}$run();\n// {version}\n", join(WORKER)?);
     let index = languages::with_splash(text("index.html")?)
@@ -88,6 +95,7 @@ fn build() -> Result<(), Box<dyn Error>> {
         .replace("{language}", &format!("{{\n{}$run();\n}}", join("choose-language.js")?))
         .replace("{version}", &version)
         .replace("{script}", &script_path)
+        .replace("{later}", &later_path)
         .replace("{style}", &style_path)
         .replace("{early}", &minify(text("early.js")?))
         .replace("{loader}", &minify(text("main.js")?))
@@ -99,6 +107,7 @@ fn build() -> Result<(), Box<dyn Error>> {
     files.retain(|path, _| !is_joined(path));
     let built = [
         (script_path, script),
+        (later_path, later),
         (style_path, style),
         ("index.html".to_owned(), index),
         (WORKER.to_owned(), worker),
@@ -155,6 +164,18 @@ fn media_type(path: &str) -> &'static str {
     }
 }
 
+/// The higher quality saves another 7 %, but takes ten times as long.
+fn brotli(mut bytes: &[u8]) -> io::Result<Vec<u8>> {
+    let quality = if env::var("PROFILE").is_ok_and(|profile| profile == "release") { 10 } else { 9 };
+    let mut compressed = Vec::new();
+    BrotliCompress(
+        &mut bytes,
+        &mut compressed,
+        &BrotliEncoderParams { quality, ..BrotliEncoderParams::default() },
+    )?;
+    Ok(compressed)
+}
+
 /// Writes `page.rs`, a slice of `File`s that is sorted by path, and the contents that it includes.
 fn write_table(files: &Files) -> Result<(), Box<dyn Error>> {
     let out = PathBuf::from(env::var_os("OUT_DIR").ok_or("OUT_DIR is not set")?);
@@ -163,10 +184,14 @@ fn write_table(files: &Files) -> Result<(), Box<dyn Error>> {
         let mut gzip = GzEncoder::new(Vec::new(), Compression::default());
         gzip.write_all(bytes)?;
         fs::write(out.join(format!("{number}.gz")), gzip.finish()?)?;
+        fs::write(
+            out.join(format!("{number}.br")),
+            if path.starts_with("assets/") { brotli(bytes)? } else { Vec::new() },
+        )?;
         let (media_type, hash, size) = (media_type(path), hash(bytes), bytes.len());
         table += &format!(
             "File {{ path: {path:?}, media_type: {media_type:?}, hash: {hash:?}, \
-             size: {size}, gzip: include_bytes!(\"{number}.gz\") }},\n"
+             size: {size}, gzip: include_bytes!(\"{number}.gz\"), brotli: include_bytes!(\"{number}.br\") }},\n"
         );
     }
     Ok(fs::write(out.join("page.rs"), format!("&[\n{table}]\n"))?)

@@ -5,14 +5,13 @@
  * custom elements. The texts that users read are in `crates/texts/languages`.
  */
 import { ChatPage } from './elements/chat-page.js';
-import { requiredSetup } from './elements/factor-setup.js';
 import { LoginForm } from './elements/login-form.js';
 import { offerShare, reportShareProblem } from './elements/incoming-share.js';
 import { mailLinkScreen, opensMailLink } from './elements/mail/links.js';
+import { later, preloadParts } from './later.js';
 import { raiseNotice, showNotice, showSlowWrites } from './parts/notice.js';
 import { ignoreRepeatedPresses } from './parts/repeats.js';
 import { reloadFailedMedia } from './elements/picture.js';
-import { logOutWithoutChat } from './elements/logout.js';
 import { opensSetupLink, SetupLink } from './elements/setup-link.js';
 import { isAtSetup, SetupSteps } from './elements/setup-steps.js';
 import { sharing } from './elements/sharing.js';
@@ -125,6 +124,7 @@ function showLogin(options, keepsCopy = false) {
   if (!options.current && !keepsCopy) eraseCopy();
   document.title = 'Papo';
   show(Object.assign(new LoginForm(), { done: showChat, ...options }));
+  afterFrame().then(preloadParts);
 }
 
 /** @param {string} registration @param {Session} [current] */
@@ -147,13 +147,13 @@ function showMailLink(registration, current) {
 async function showFactorSetup(who, isNewcomer) {
   const done = () => showChat({ ...who, second_factor_required: false }, isNewcomer);
   const logOut = async () => {
-    if (await logOutWithoutChat(who.user)) showLogin({ registration: who.registration });
+    if (await later.logOutWithoutChat(who.user)) showLogin({ registration: who.registration });
   };
   eraseCopy();
   document.title = 'Papo';
   try {
     const state = await askSession('second_factor');
-    if (state.secret) show(requiredSetup(who.user, state, { done, logOut }));
+    if (state.secret) show(await later.requiredSetup(who.user, state, { done, logOut }));
     else done();
   } catch (/** @type {any} */ error) {
     showWaiting(t.errorText(error));
@@ -183,7 +183,8 @@ function showChat(who, isNewcomer = false, copy = undefined) {
   });
   const connect = () => openSocket(diagnosis);
   const device = deviceOf(() => who, copy?.rows);
-  const client = new Client({ user, admin, guest, connect, shelf: browserShelf, tabShelf, fileTools: fileToolsOf(user), device, sender: senderOf(user) });
+  const fileTools = fileToolsOf(user, async (file) => later.prepare(file));
+  const client = new Client({ user, admin, guest, connect, shelf: browserShelf, tabShelf, fileTools, device, sender: senderOf(user) });
   const isSettingUp = admin && isAtSetup();
   const page = isSettingUp ? Object.assign(new SetupSteps(), { client }) : Object.assign(new ChatPage(), { client, registration, isNewcomer });
   const listening = new AbortController();
@@ -313,6 +314,7 @@ reportShareProblem();
 sweepKeptFiles();
 // An invitation or a mail's link that is opened in this tab changes only the end of the address.
 addEventListener('hashchange', () => (invitationOfAddress() || opensMailLink()) && location.reload());
+setTimeout(preloadParts, PAUSE);
 setInterval(() => session('GET').catch(() => {}), RENEWAL);
 start().catch((error) => {
   console.error(error);

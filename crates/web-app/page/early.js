@@ -3,16 +3,12 @@
 try {
   const { href, pathname } = new URL('.', location.href);
   const name = `papo${pathname === '/' ? '' : pathname}`;
-  const wasLoggedIn = !!localStorage.getItem(`${name}::logged_in`);
-  const connect = () => Object.assign(window, { earlySocket: new WebSocket(`${href.replace(/^http/, 'ws')}chat`) });
   if (!localStorage.getItem(`${name}::logout`)) {
     const answer = fetch('session', { signal: AbortSignal.timeout(5000) });
     // After any failure, app.js asks again and explains it.
     const earlySession = answer.then((response) => (response.ok ? response.json() : undefined)).catch(() => undefined);
-    Object.assign(window, { earlySession });
-    if (wasLoggedIn) connect();
-    // Once app.js has defined its elements, it no longer looks for a socket.
-    else earlySession.then((who) => who && !customElements.get('papo-chat') && connect());
+    // Without a session the socket is of no use, but waiting to know that would cost two round trips.
+    Object.assign(window, { earlySession, earlySocket: new WebSocket(`${href.replace(/^http/, 'ws')}chat`) });
   }
   const user = JSON.parse(localStorage.getItem(`${name}::logged_in`) ?? 'null');
   if (typeof user === 'string') {

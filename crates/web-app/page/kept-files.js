@@ -3,7 +3,6 @@ import { listKind, Table } from './database.js';
 import { put } from './files.js';
 import { Drawer } from './logic/drawer.js';
 import { isFresh, SHARE } from './logic/files/share.js';
-import { prepare } from './pictures.js';
 import { browserShelf } from './storage.js';
 
 /** @typedef {import('./logic/files/uploads.js').Prepared} Prepared */
@@ -31,8 +30,10 @@ async function detach(prepared) {
 /** A share arrives before it is known who is logged in. */
 export const shares = new Table(SHARE, '');
 
-/** @param {string} user @returns {import('./logic/files/uploads.js').FileTools} */
-export const fileToolsOf = (user) => ({ prepare, put, detach, table: new Table(FILES, user), locks: navigator.locks });
+/** @typedef {import('./logic/files/uploads.js').FileTools} FileTools */
+
+/** @param {string} user @param {FileTools['prepare']} prepare @returns {FileTools} */
+export const fileToolsOf = (user, prepare) => ({ prepare, put, detach, table: new Table(FILES, user), locks: navigator.locks });
 
 /** Erases the bytes of all unsent files of a user, and a share that waits. @param {string} user @returns {Promise<void>} */
 export async function eraseKeptFiles(user) {

@@ -1,6 +1,7 @@
 /** Connects `Device`, `Notifier` and `Ringer` to the browser. */
 import { attendance, isAttended } from './attendance.js';
 import { Table } from './database.js';
+import { partsArrival } from './later.js';
 import { Device } from './logic/device.js';
 import { Drawer } from './logic/drawer.js';
 import { Notifier } from './logic/notifier.js';
@@ -21,8 +22,6 @@ const PAGE = new URL('.', location.href);
 const RENEWAL = 3600_000;
 /** How long a logout waits for the browser's push service, in milliseconds. */
 const LOGOUT_PATIENCE = 2000;
-/** How long the worker's start waits for a cache that may hang, in milliseconds. */
-const NOTE_PATIENCE = 2000;
 /** The cache in which the worker lists the messages that have rung. */
 const RUNG_BY_WORKER = `papo-rung:${PAGE.href}`;
 
@@ -46,7 +45,9 @@ export function registerWorker() {
     attendance.note();
     goTo(data);
   });
-  registration();
+  noteForWorker('language', language, `${PAGE.href}language`);
+  // Its downloads would hold up the first messages.
+  partsArrival.then(registration);
 }
 
 /** The content security policy requires a trusted type for the script's address. @type {string} */
@@ -58,7 +59,6 @@ const WORKER = /** @type {any} */ (window).trustedTypes?.createPolicy('papo', { 
  */
 function registration() {
   registering ??= (async () => {
-    await within(noteForWorker('language', language, `${PAGE.href}language`), NOTE_PATIENCE);
     const found = await navigator.serviceWorker?.register(WORKER);
     const starting = found?.installing ?? found?.waiting;
     while (starting && !found.active && starting.state !== 'redundant') {

@@ -32,4 +32,6 @@ pub struct File {
     pub size: usize,
     /// Its content, compressed. Hardly any client needs it plain, and that would take another 2 MB in the program.
     pub gzip: &'static [u8],
+    /// The same with Brotli, which browsers accept over HTTPS. It is empty unless the file is a script or a style sheet of the page.
+    pub brotli: &'static [u8],
 }

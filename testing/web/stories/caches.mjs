@@ -54,10 +54,10 @@ const hurry = (page, check) => eventually(async () => {
   await check();
 });
 
-test('only addresses that name their content last, and only those who ask get gzip', async () => {
+test('only addresses that name their content last, and only those who ask get gzip or Brotli', async () => {
   const get = (path, headers) => fetch(`${address}/${path}`, { headers });
   const assets = (await (await get('')).text()).match(ASSET);
-  assert.equal(assets.length, 2 + Object.keys(LANGUAGES).length);
+  assert.equal(assets.length, 3 + Object.keys(LANGUAGES).length);
   for (const path of [...assets, '', 'worker.js', 'emoji.json']) {
     const [plain, gzip] = [await get(path, { 'accept-encoding': 'identity' }), await get(path, { 'accept-encoding': 'gzip' })];
     const known = await get(path, { 'if-none-match': gzip.headers.get('etag') });
@@ -66,6 +66,8 @@ test('only addresses that name their content last, and only those who ask get gz
     const caching = assets.includes(path) ? 'public, max-age=31536000, immutable' : 'private, no-cache';
     for (const { headers } of [plain, gzip, known]) assert.deepEqual([headers.get('cache-control'), headers.get('vary')], [caching, 'accept-encoding'], path);
   }
+  const [plain, brotli] = [await get(assets[0], { 'accept-encoding': 'identity' }), await get(assets[0], { 'accept-encoding': 'gzip, br' })];
+  assert.ok(brotli.headers.get('content-encoding') === 'br' && await plain.text() === await brotli.text());
   const other = await get(assets[0].replace(/-\w+/, '-0123456789abcdef'));
   assert.deepEqual([other.status, other.headers.get('cache-control')], [404, 'no-store']);
 });
@@ -89,7 +91,7 @@ test('without the worker, a later visit fetches no file, and an upgrade still re
 
   await hurry(page, async () => assert.equal(await page.getAttribute('meta[name=papo-version]', 'content'), 'next'));
   await settled(page, 'de antes');
-  assert.equal(new Set(cdn.requests.filter((path) => path.startsWith('/assets/next-'))).size, 3);
+  await eventually(() => assert.equal(new Set(cdn.requests.filter((path) => path.startsWith('/assets/next-'))).size, 4));
 });
 
 for (const [kind, isIndexNext] of [['js', true], ['css', true], ['js', false]]) {

@@ -88,7 +88,7 @@ test('after one visit the page opens without a network, and an upgrade and a rol
   await settled(page, 'de antes');
   await page.fill('textarea', 'um rascunho');
   await kept(page);
-  assert.equal(proxy.sent.filter((path) => path === '' || path.startsWith('assets/')).length, 4, 'nothing is downloaded twice, and only one language');
+  assert.equal(proxy.sent.filter((path) => path === '' || path.startsWith('assets/')).length, 5, 'nothing is downloaded twice, and only one language');
 
   proxy.intercept = cut;
   await revisit(page, `${proxy.address}?from=home#/p/Kátia`);

@@ -1,10 +1,10 @@
 /** The page in other languages than English and Portuguese. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import * as route from '../../../crates/web-app/page/route.js';
 import { findCutTexts, inspectInBothSizes } from '../inspect.mjs';
-import { go, LANGUAGES, open, PHONE, say, settled, WIDE } from '../people.mjs';
-import { address, arrive, arriveAsAdmin, browser, gone, LONG, meet, openDetails, openSettings } from '../stage.mjs';
+import { LANGUAGES, open, PHONE, say, settled, WIDE } from '../people.mjs';
+import { address, arrive, arriveAsAdmin, browser, LONG, meet, openSettings } from '../stage.mjs';
+import { tour } from '../tour.mjs';
 
 const { de, en, es, fr } = LANGUAGES;
 
@@ -55,33 +55,11 @@ for (const locale of ['de', 'es', 'fr']) {
         cut.push(...(await page.evaluate(findCutTexts)).map((text) => `${name} at ${viewport.width}: ${text}`));
       }
     };
-    const lookAtTabs = async (dialog) => {
-      await page.waitForSelector('dialog [data-tab]');
-      for (const tab of await page.$$eval('dialog [data-tab]', (all) => all.map(({ dataset }) => dataset.tab))) {
-        await page.click(`dialog [data-tab=${tab}]`);
-        await look(`${dialog}-${tab}`);
-      }
-      await page.keyboard.press('Escape');
-      await gone(page, 'dialog');
-    };
 
     await meet(`telas-${locale}`, page);
     await say(page, 'Hallo');
     await settled(page, 'Hallo');
-    await look('channel');
-    await openDetails(page, 'about');
-    await lookAtTabs('details');
-    await openSettings(page, 'profile');
-    await lookAtTabs('settings');
-
-    await go(page, route.ADMIN);
-    await page.waitForSelector('papo-admin nav a');
-    const sections = await page.$$eval('papo-admin nav a', (all) => all.map((link) => link.getAttribute('href')));
-    for (const hash of [...Object.values(route).filter((value) => typeof value === 'string' && value !== route.SETUP), ...sections]) {
-      await go(page, hash);
-      await gone(page, `main :text-is("${LANGUAGES[locale].loading}")`);
-      await look(hash);
-    }
+    await tour(page, look);
     assert.deepEqual(cut, []);
   });
 }

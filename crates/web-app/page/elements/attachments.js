@@ -1,5 +1,6 @@
 import { button, h, icon, iconButton } from '../dom.js';
 import { addressOfFile, losses } from '../files.js';
+import { later } from '../later.js';
 import { boxOf, extensionOf, inlineId, isPicture, isViewable, isVoiceMessage, playerFor } from '../logic/files/display.js';
 import { mayBeText } from '../logic/files/text.js';
 import { t } from '../settings.js';
@@ -8,8 +9,6 @@ import { Gallery } from './gallery.js';
 import { picture } from './picture.js';
 import { watchSound } from './playback.js';
 import { TextExcerpt } from './text-excerpt.js';
-import { openTextViewer } from './text-viewer.js';
-import { openViewer } from './viewer.js';
 
 /** @typedef {import('../logic/files/display.js').FileInfo} FileInfo */
 
@@ -79,7 +78,7 @@ class Attachments extends HTMLElement {
 
   /** @param {FileInfo} file */
   #open(file) {
-    (isViewable(file) ? openViewer : openTextViewer)(new Gallery(this, this.#files, file));
+    (isViewable(file) ? later.openViewer : later.openTextViewer)(new Gallery(this, this.#files, file));
   }
 
   /** @param {FileInfo} file @returns {HTMLElement} */

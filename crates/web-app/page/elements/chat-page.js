@@ -1,41 +1,25 @@
 import { h } from '../dom.js';
+import { afterFrame } from '../frame.js';
+import { arrivedParts, partsArrival, preloadParts } from '../later.js';
 import { labelOf } from '../logic/store.js';
 import { forgetHistory, go, goBack, narrowScreen, redirect, router } from '../navigation.js';
 import { showCount, watchNotifications } from '../notifications.js';
-import { ACTIVITY, addressOfSearch, ADMIN, AUDIT, CHANNELS, HOME, INVITATIONS, isSearch, isTab, linkOfAddress, listOfAddress, orderOfAddress, PEOPLE, placeOfAddress, PRIVATE, routeTo, SAVED, THREADS, TOKENS, UNREADS } from '../route.js';
+import { addressOfSearch, ADMIN, AUDIT, HOME, INVITATIONS, isSearch, isTab, linkOfAddress, listOfAddress, orderOfAddress, placeOfAddress, routeTo, UNREADS } from '../route.js';
 import { session } from '../session.js';
 import { t } from '../settings.js';
 import { shareTimeZone } from '../time-zone.js';
 import { watchClock } from '../time.js';
-import { AccountNotices } from './account-notices.js';
-import { ActivityPage } from './activity-page.js';
-import { adminPage } from './admin/index.js';
-import { ModalBar } from './bot/modals.js';
-import { CallBar } from './calls/bar.js';
-import { IncomingCalls } from './calls/incoming.js';
-import { channelsPage } from './channel-list.js';
 import { ConnectionStatus } from './connection-status.js';
 import { ConversationView } from './conversation-view.js';
-import { HealthMark } from './health-mark.js';
 import { Home } from './home.js';
-import { invitationsPage } from './invitations-page.js';
 import { leaveLink, LinkPage } from './link-page.js';
 import { pageLanguage } from './mail/language.js';
 import { MessageNotice } from './message-notice.js';
 import { pressNavigationKey } from './navigation-keys.js';
-import { peoplePage } from './people-list.js';
 import { BottomBar } from './places.js';
-import { PrivatePage } from './private-page.js';
-import { NameOffer } from './profile.js';
-import { savedPage } from './saved-page.js';
-import { ReturnedBar } from './scheduled/list.js';
 import { SearchOrigin } from './search-origin.js';
-import { ResultsBar, SearchPage } from './search-page.js';
 import { Sidebar } from './sidebar.js';
 import { StartPage } from './start-page.js';
-import { ThreadsPage } from './threads-page.js';
-import { tokensPage } from './tokens-page.js';
-import { UnreadsPage } from './unreads-page.js';
 import { View } from './view.js';
 
 /** How long the screen stays while a link to a message is looked up, in milliseconds. A later answer must not interrupt the user. */
@@ -66,6 +50,9 @@ export class ChatPage extends View {
   #found;
   /** The channels that were shown while the user was in them. @type {Set<string>} */
   #visited = new Set();
+  /** Stands for a screen that has not arrived. */
+  #placeholder = h('p', { class: 'welcome', role: 'status' }, t.loading);
+  #hasFirstScreen = false;
 
   build() {
     const { client } = this;
@@ -73,12 +60,13 @@ export class ChatPage extends View {
     const notice = Object.assign(new MessageNotice(), { client });
     client.people.deletedLabel = t.team.deletedAccount;
     client.mail.language = pageLanguage;
-    this.replaceChildren(Object.assign(new ConnectionStatus(), { client }), Object.assign(new HealthMark(), { client }),
-      this.isNewcomer ? Object.assign(new NameOffer(), { client }) : '',
-      Object.assign(new AccountNotices(), { client }), Object.assign(new ReturnedBar(), { client }), Object.assign(new ModalBar(), { client }),
-      Object.assign(new IncomingCalls(), { client }), Object.assign(new CallBar(), { client }),
-      Object.assign(new ResultsBar(), { client }), h('main', null, Object.assign(this.#sidebar, { client }), this.content, notice),
-      Object.assign(new BottomBar(), { client }));
+    const status = Object.assign(new ConnectionStatus(), { client });
+    this.replaceChildren(status, h('main', null, Object.assign(this.#sidebar, { client }), this.content, notice), Object.assign(new BottomBar(), { client }));
+    partsArrival.then(({ createBars }) => {
+      if (!this.isConnected) return;
+      status.after(...createBars(client, this.isNewcomer));
+      if (this.content?.firstElementChild === this.#placeholder) this.#fill();
+    });
 
     const { signal } = this.#listening;
     const wake = () => {
@@ -139,6 +127,15 @@ export class ChatPage extends View {
     if (this.#guess && this.client.markers.hasAnswer) this.#checkGuess();
     if (this.#last) this.#resume(this.#last);
     else if (!shown && !linkOfAddress() && this.#basis !== this.#findBasis()) this.#fill();
+    if (!this.#hasFirstScreen) this.#checkFirstScreen();
+  }
+
+  /** The other parts would hold up the first messages, so they are fetched after them. */
+  #checkFirstScreen() {
+    const { store } = this.client;
+    const feed = store.shown ? store.get(store.shown).feed : undefined;
+    this.#hasFirstScreen = !this.#last && (!feed || feed.isOld || ['yes', 'failed'].includes(feed.loaded));
+    if (this.#hasFirstScreen) afterFrame().then(preloadParts);
   }
 
   /** Returns to the last conversation, unless something calls the user. Opening it earlier would mark it as read. @param {string} last */
@@ -223,7 +220,7 @@ export class ChatPage extends View {
     if (isSearch(location.hash)) {
       search.sortBy(orderOfAddress());
       // Another order keeps the focus, and what the field holds.
-      if (view instanceof SearchPage) return this.#setFrame(true);
+      if (view?.localName === 'papo-search') return this.#setFrame(true);
     }
     const list = listOfAddress();
     // A list keeps its rows and its place while conversations open beside it.
@@ -268,29 +265,11 @@ export class ChatPage extends View {
     const { store } = client;
     const list = listOfAddress();
     if (store.shown && !list) return Object.assign(new ConversationView(), { client, conversation: store.get(store.shown) });
-    const administration = client.admin && adminPage(client);
-    if (administration) return administration;
-    if (isSearch(location.hash)) return Object.assign(new SearchPage(), { client, leave: () => this.#leaveSearch() });
-    switch (list ?? location.hash) {
-      case ACTIVITY:
-        return new ActivityPage(client);
-      case UNREADS:
-        return new UnreadsPage(client);
-      case PRIVATE:
-        return new PrivatePage(client);
-      case THREADS:
-        return new ThreadsPage(client);
-      case SAVED:
-        return savedPage(client);
-      case CHANNELS:
-        return client.guest ? undefined : channelsPage(client);
-      case PEOPLE:
-        return peoplePage(client);
-      case INVITATIONS:
-        return client.guest ? undefined : invitationsPage(client, this.registration);
-      case TOKENS:
-        return tokensPage(client);
-    }
+    if (location.hash.length < 3) return undefined;
+    const parts = arrivedParts();
+    if (parts) return parts.screenOfAddress(client, { registration: this.registration, leaveSearch: () => this.#leaveSearch() });
+    preloadParts();
+    return this.#placeholder;
   }
 
   /** After a reload, only the history knows where the search began. */

@@ -1,5 +1,6 @@
 import { chooseFiles } from '../choose-files.js';
 import { button, h, iconButton, isTouch, reconcile, redraw } from '../dom.js';
+import { later } from '../later.js';
 import { meetingService } from '../logic/call-room.js';
 import { isSecret } from '../logic/commands.js';
 import { draftOf } from '../logic/files/held.js';
@@ -20,10 +21,9 @@ import { isEqual } from './page.js';
 import { DraftPreview } from './previews/draft.js';
 import { confirmDraft } from './returned.js';
 import { Scheduling } from './scheduled/composing.js';
-import { send, startCall, startPoll } from './sending.js';
+import { send, startCall } from './sending.js';
 import { SilencedNote } from './silenced.js';
 import { isWithGuest } from './symbol.js';
-import { attachText } from './text-file.js';
 import { forgetUncalled, UncalledNote } from './uncalled.js';
 import { UploadList } from './upload-list.js';
 import { View } from './view.js';
@@ -52,7 +52,7 @@ export class Composer extends View {
       if (!isTouch()) this.#field.textarea.focus();
     },
   });
-  #poll = iconButton('poll', t.polls.create, () => startPoll({ ...this.destination, alsoToChannel: this.#alsoBox.checked }), { name: 'poll' });
+  #poll = iconButton('poll', t.polls.create, () => later.startPoll({ ...this.destination, alsoToChannel: this.#alsoBox.checked }), { name: 'poll' });
   #shortcuts = iconButton('bolt', t.forms.shortcuts, () => pickShortcut(this.client), { name: 'shortcuts', 'aria-haspopup': 'dialog' });
   #scheduling = new Scheduling((timing) => this.#field.submit((text) => this.#submit(text, timing)));
   /** @type {DraftPreview | undefined} */
@@ -100,7 +100,7 @@ export class Composer extends View {
       chooseFiles: () => this.#attach.click(),
       reactToLast: () => pickReaction(this),
       isEdit: () => !!this.#early?.write,
-      attach: (text) => attachText(client, this.#draft, text),
+      attach: (text) => later.attachText(client, this.#draft, text),
     }, [this.#voice.button, this.#scheduling.button, this.#send], [this.#attach, ...(meetingService.template ? [this.#call] : []), this.#poll, this.#shortcuts]);
     this.#linkPreview = new DraftPreview(client, this.#draft, this.#field);
     this.#early = timeline && new EarlyEdit(timeline, this.#field);

@@ -1,20 +1,16 @@
 /** The header of a conversation: its name, which opens its details, and its tools. */
 import { button, h, icon, iconButton, keep } from '../dom.js';
+import { later } from '../later.js';
 import { memberCountOf } from '../logic/members.js';
 import { isolate } from '../logic/names.js';
-import { isWithDeleted, titleOf } from '../logic/store.js';
+import { isRoom, isWithDeleted, titleOf } from '../logic/store.js';
 import { go, goBack } from '../navigation.js';
 import { menuItem, openMenu, SEPARATOR } from '../parts/menu.js';
 import { routeTo } from '../route.js';
 import { t } from '../settings.js';
-import { drawCallButton } from './calls/joining.js';
-import { bellOf, hasLevel, openLevels } from './conversation-level.js';
-import { isSearchable, openDetails } from './details.js';
+import { drawCallButton } from './calls/button.js';
 import { drawLinked } from './formatted.js';
-import { mayManageAccount } from './manage-channel.js';
-import { openManagement } from './manage-person.js';
 import { backButton } from './page.js';
-import { searchIn } from './search-opening.js';
 import { botTag, drawSymbol, guestTag, isWithGuest, kindOf, pictureOf } from './symbol.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
@@ -30,8 +26,8 @@ export function renderHeader(client, conversation) {
   const title = titleOf(conversation);
   const subject = subjectOf(client, conversation);
   const label = [h('span', { class: 'name', dir: 'auto' }, title), icon('expand')];
-  const name = button(label, () => openDetails(client, conversation), '', { name: 'details', 'aria-haspopup': 'dialog' });
-  const search = isSearchable(conversation) && iconButton('search', t.search.here, () => searchIn(client, conversation), { name: 'search-here' });
+  const name = button(label, () => later.openDetails(client, conversation), '', { name: 'details', 'aria-haspopup': 'dialog' });
+  const search = isSearchable(conversation) && iconButton('search', t.search.here, () => later.searchIn(client, conversation), { name: 'search-here' });
   const more = iconButton('more', t.viewing.more, null, {
     name: 'header-menu',
     'aria-haspopup': 'dialog',
@@ -71,7 +67,7 @@ function toolsOf(client, conversation) {
   /** @type {Tool[]} */
   const tools = [];
   if (hasLevel(conversation)) {
-    tools.push({ name: 'notifications', ...bellOf(client, conversation), press: (anchor) => openLevels(client, conversation, anchor) });
+    tools.push({ name: 'notifications', ...bellOf(client, conversation), press: (anchor) => later.openLevels(client, conversation, anchor) });
   }
   if (feed.loaded !== 'failed') {
     const press = () => (showsPins ? goBack(routeTo(id)) : go(id, { pinned: true }));
@@ -79,10 +75,10 @@ function toolsOf(client, conversation) {
   }
   if (about) {
     const count = memberCountOf(conversation);
-    tools.push({ name: 'members', symbol: 'people', label: t.about.members(count), count, press: () => openDetails(client, conversation, 'members') });
+    tools.push({ name: 'members', symbol: 'people', label: t.about.members(count), count, press: () => later.openDetails(client, conversation, 'members') });
   }
   if (mayManageAccount(client, conversation)) {
-    tools.push({ name: 'manage', symbol: 'gear', label: t.team.people.manage(isolate(titleOf(conversation))), press: () => openManagement(client, name) });
+    tools.push({ name: 'manage', symbol: 'gear', label: t.team.people.manage(isolate(titleOf(conversation))), press: () => later.openManagement(client, name) });
   }
   return tools;
 }
@@ -103,10 +99,32 @@ function openTools(client, conversation, anchor) {
   const search = anchor.parentElement?.querySelector('[name=search-here]');
   const isSearchHidden = search?.getClientRects().length === 0;
   openMenu(anchor, [
-    isSearchHidden && menuItem('search-here', 'search', t.search.here, () => searchIn(client, conversation)),
+    isSearchHidden && menuItem('search-here', 'search', t.search.here, () => later.searchIn(client, conversation)),
     ...toolsOf(client, conversation).map(({ name, symbol, label, press }) => menuItem(name, symbol, label, () => press(anchor))),
-    isSearchable(conversation) && menuItem('files', 'file', t.details.tabs.files, () => openDetails(client, conversation, 'files')),
+    isSearchable(conversation) && menuItem('files', 'file', t.details.tabs.files, () => later.openDetails(client, conversation, 'files')),
     SEPARATOR,
-    menuItem('details', 'info', t.details.title, () => openDetails(client, conversation)),
+    menuItem('details', 'info', t.details.title, () => later.openDetails(client, conversation)),
   ], titleOf(conversation));
+}
+
+/** A deleted account has no name to search by. @param {Conversation} conversation @returns {boolean} */
+export const isSearchable = (conversation) => conversation.feed.loaded !== 'failed' && !isWithDeleted(conversation);
+
+/** Whether the user may manage the other account of a private conversation. @param {Client} client @param {Conversation} conversation @returns {boolean} */
+export function mayManageAccount(client, { isChannel, name }) {
+  const other = !isChannel && client.people.get(name);
+  return client.admin && !!other && other.user !== client.user;
+}
+
+/** Whether a conversation can notify the user. @param {Conversation} conversation @returns {boolean} */
+export const hasLevel = (conversation) => conversation.joined && !isWithDeleted(conversation);
+
+/** The icon and the words for a conversation's level. @param {Client} client @param {Conversation} conversation @returns {{symbol: 'bell' | 'bellOn' | 'bellOff', label: string}} */
+function bellOf({ preferences }, conversation) {
+  const texts = t.notifications;
+  if (preferences.isPausedIn(conversation)) return { symbol: 'bellOff', label: `${texts.title}: ${texts.pausedShort}` };
+  const level = preferences.levelOf(conversation);
+  const label = `${texts.title}: ${texts.levels[level]}`;
+  if (level === 'none') return { symbol: 'bellOff', label };
+  return { symbol: level === 'all' && isRoom(conversation) ? 'bellOn' : 'bell', label };
 }

@@ -1,6 +1,6 @@
 /** What a conversation notifies of: the bell in its header, and the choice behind it. */
 import { h } from '../dom.js';
-import { isRoom, isWithDeleted, labelOf } from '../logic/store.js';
+import { labelOf } from '../logic/store.js';
 import { deviceOf } from '../notifications.js';
 import { checkbox } from '../parts/inputs.js';
 import { menuItem } from '../parts/menu.js';
@@ -16,18 +16,6 @@ import { View } from './view.js';
 /** @typedef {import('../logic/preferences.js').Level} Level */
 
 const texts = t.notifications;
-
-/** Whether a conversation can notify the user. @param {Conversation} conversation @returns {boolean} */
-export const hasLevel = (conversation) => conversation.joined && !isWithDeleted(conversation);
-
-/** The icon and the words for a conversation's level. @param {Client} client @param {Conversation} conversation @returns {{symbol: 'bell' | 'bellOn' | 'bellOff', label: string}} */
-export function bellOf({ preferences }, conversation) {
-  if (preferences.isPausedIn(conversation)) return { symbol: 'bellOff', label: `${texts.title}: ${texts.pausedShort}` };
-  const level = preferences.levelOf(conversation);
-  const label = `${texts.title}: ${texts.levels[level]}`;
-  if (level === 'none') return { symbol: 'bellOff', label };
-  return { symbol: level === 'all' && isRoom(conversation) ? 'bellOn' : 'bell', label };
-}
 
 /** Offers the levels, together with what would keep them from working. @param {Client} client @param {Conversation} conversation @param {Element} anchor @returns {void} */
 export function openLevels(client, conversation, anchor) {

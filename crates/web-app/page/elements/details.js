@@ -1,18 +1,16 @@
 /** A conversation's details: a sheet with a tab each for what it is, its members, its files and its settings. */
 import { redraw } from '../dom.js';
-import { isWithDeleted, labelOf } from '../logic/store.js';
+import { labelOf } from '../logic/store.js';
 import { openDialog } from '../parts/dialog.js';
 import { tabs } from '../parts/tabs.js';
 import { t } from '../settings.js';
 import { About } from './about-channel.js';
+import { isSearchable } from './conversation-header.js';
 import { FileList } from './file-list.js';
 import { ConversationSettings, hasSettings } from './manage-channel.js';
 import { MemberList } from './member-list.js';
 
 /** @typedef {import('../logic/store.js').Conversation} Conversation */
-
-/** A deleted account has no name to search by. @param {Conversation} conversation @returns {boolean} */
-export const isSearchable = (conversation) => conversation.feed.loaded !== 'failed' && !isWithDeleted(conversation);
 
 /**
  * @param {import('../logic/client.js').Client} client @param {Conversation} conversation

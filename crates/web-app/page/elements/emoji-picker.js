@@ -1,9 +1,9 @@
 import { button, h, icon } from '../dom.js';
 import { fetchFile } from '../fetch-file.js';
+import { later } from '../later.js';
 import { catalogOf, COMMON, findEmoji, inTone, TONES } from '../logic/emoji.js';
 import { openPopover } from '../parts/popover.js';
 import { language, t } from '../settings.js';
-import { openCustomEmoji } from './custom-emoji.js';
 import { drawEmoji } from './picture.js';
 
 /** @typedef {import('../logic/emoji.js').Emoji} Emoji */
@@ -93,7 +93,7 @@ export function pickEmoji(client, title, use, anchor = document.activeElement ??
   });
   const note = h('p', { class: 'note', role: 'status' });
   const more = h('p', { class: 'hint' });
-  const manage = button([icon('plus'), t.customEmoji.open], () => openCustomEmoji(client, () => showGroup('custom')), 'quiet', { name: 'custom-emoji' });
+  const manage = button([icon('plus'), t.customEmoji.open], () => later.openCustomEmoji(client, () => showGroup('custom')), 'quiet', { name: 'custom-emoji' });
 
   function followCustom() {
     manage.hidden = !custom.mayAdd;

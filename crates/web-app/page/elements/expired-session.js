@@ -1,11 +1,11 @@
 /** What somebody sees whose session of single sign-on has expired. */
 import { button, h } from '../dom.js';
+import { later } from '../later.js';
 import { subscribedSession } from '../notifications.js';
 import { showNotice } from '../parts/notice.js';
 import { renewal } from '../session-renewal.js';
 import { hasSessionExpired, rememberedUser } from '../session.js';
 import { t } from '../settings.js';
-import { logOutWithoutChat } from './logout.js';
 
 /**
  * The line over the chat while the session waits for its renewal. Its button dispatches `login_wanted` if only the login form can help.
@@ -23,7 +23,7 @@ export function pushesAfterExpiry() {
   const user = rememberedUser();
   if (!user || !hasSessionExpired() || !subscribedSession()) return undefined;
   const stop = async () => {
-    if (!(await logOutWithoutChat(user))) return;
+    if (!(await later.logOutWithoutChat(user))) return;
     part.remove();
     showNotice(t.sso.pushes.stopped);
   };

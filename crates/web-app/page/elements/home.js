@@ -1,4 +1,5 @@
 import { h, icon, keep } from '../dom.js';
+import { later } from '../later.js';
 import { isRoom } from '../logic/store.js';
 import { goTo } from '../navigation.js';
 import { section } from '../parts/forms.js';
@@ -6,7 +7,6 @@ import { row } from '../parts/row.js';
 import { CHANNELS, INVITATIONS, PEOPLE, SETUP } from '../route.js';
 import { t } from '../settings.js';
 import { ChannelList } from './channel-list.js';
-import { openCreation } from './create-channel.js';
 import { commandHint } from './entrance.js';
 import { PeopleList } from './people-list.js';
 import { View } from './view.js';
@@ -82,7 +82,7 @@ export class Home extends View {
     const { client } = this;
     const texts = t.team.home;
     const steps = [
-      { name: 'first-channel', texts: texts.channelStep, isDone: hasChannel, start: () => openCreation(client, hasChannel ? '' : texts.firstChannel) },
+      { name: 'first-channel', texts: texts.channelStep, isDone: hasChannel, start: () => later.openCreation(client, hasChannel ? '' : texts.firstChannel) },
       { name: 'first-invitation', texts: texts.invitationStep, isDone: hasCompany, start: () => goTo(INVITATIONS) },
     ];
     if (!client.admin || !client.team.hasAnswer) return steps;

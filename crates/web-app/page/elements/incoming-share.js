@@ -1,6 +1,7 @@
 /** Asks where something goes that another app has shared to Papo. */
 import { h, icon } from '../dom.js';
 import { shares } from '../kept-files.js';
+import { later } from '../later.js';
 import { MOST_KEPT } from '../logic/files/kept.js';
 import { addToDraft, isFresh, SHARE } from '../logic/files/share.js';
 import { MOST_FILES } from '../logic/files/uploads.js';
@@ -11,7 +12,6 @@ import { within } from '../logic/waits.js';
 import { go } from '../navigation.js';
 import { showNotice } from '../parts/notice.js';
 import { t } from '../settings.js';
-import { pickRecipient } from './pickers.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 /** @typedef {import('../logic/files/share.js').Share} Share */
@@ -49,9 +49,9 @@ export async function offerShare(client) {
 const isShown = (client) => /** @type {{client?: Client} | null} */ (document.querySelector('papo-chat'))?.client === client;
 
 /** @param {Client} client @param {Share} share */
-function ask(client, share) {
+async function ask(client, share) {
   let isChosen = false;
-  const dialog = pickRecipient(client, t.files.incoming.title, (id) => {
+  const dialog = await later.pickRecipient(client, t.files.incoming.title, (id) => {
     isChosen = true;
     place(client, share, id);
   });

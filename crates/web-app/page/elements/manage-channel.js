@@ -10,7 +10,8 @@ import { row, rowList } from '../parts/row.js';
 import { t } from '../settings.js';
 import { openAnnouncements } from './announcements.js';
 import { complaint } from './complaint.js';
-import { hasLevel, levelChoice } from './conversation-level.js';
+import { hasLevel, mayManageAccount } from './conversation-header.js';
+import { levelChoice } from './conversation-level.js';
 import { handleSection } from './handles/setting.js';
 import { hooksSection } from './hooks.js';
 import { leaveAfterQuestion } from './leaving.js';
@@ -25,12 +26,6 @@ import { View } from './view.js';
 /** @typedef {import('../logic/store.js').Conversation} Conversation */
 
 const texts = t.details;
-
-/** Whether the user may manage the other account of a private conversation. @param {Client} client @param {Conversation} conversation @returns {boolean} */
-export function mayManageAccount(client, { isChannel, name }) {
-  const other = !isChannel && client.people.get(name);
-  return client.admin && !!other && other.user !== client.user;
-}
 
 /** @param {Client} client @param {Conversation} conversation @returns {boolean} */
 export const hasSettings = (client, conversation) => hasLevel(conversation) || client.may(conversation, 'delete_channel');

@@ -1,5 +1,6 @@
 /** What can be done to a message: each action's label, its condition, and its effect. `MessageActions` offers them to the user. */
 import { h, isTouch } from '../dom.js';
+import { later } from '../later.js';
 import { hasContent } from '../logic/entry.js';
 import { summaryOf } from '../logic/files/display.js';
 import { gistOf } from '../logic/forwards.js';
@@ -14,9 +15,7 @@ import { t } from '../settings.js';
 import { messageShortcuts } from './bot/shortcuts.js';
 import { copyField, copyText } from './copy.js';
 import { pickEmoji } from './emoji-picker.js';
-import { forward } from './forward.js';
 import { openPersonCard } from './person-card.js';
-import { confirmPollEdit } from './polls/writing.js';
 import { quote } from './quoting.js';
 import { showWhoReacted } from './reactions.js';
 import { sendAnyway } from './returned.js';
@@ -99,7 +98,7 @@ export function perform(timeline, action, entry, part, control) {
     send_anyway: () => entry.write && sendAnyway(client, entry.write),
     overwrite: async () => {
       const text = entry.write?.request.message;
-      if (await confirmPollEdit(entry, text)) client.edit(id, entry, text);
+      if (await later.confirmPollEdit(entry, text)) client.edit(id, entry, text);
     },
     discard: () => client.discard(entry.write?.request.request_id ?? ''),
     take_back: () => {
@@ -123,7 +122,7 @@ export function perform(timeline, action, entry, part, control) {
     quote: () => quote(timeline, entry, part),
     copy: () => copySource(client, entry),
     detach: async () => (await askToRemove(entry, part)) && client.detach(id, entry, part),
-    forward: () => forward(client, entry),
+    forward: () => later.forward(client, entry),
     link: () => copyLink(client, addressOfMessage(entry.link ?? '')),
     delete: async () => {
       if (!(await askToDelete(client, entry))) return;

@@ -1,9 +1,9 @@
 import { h, iconButton, isTyping } from '../dom.js';
+import { later } from '../later.js';
 import { awaitHold, isByFinger } from '../parts/hold.js';
 import { openMenu } from '../parts/menu.js';
 import { t } from '../settings.js';
 import { allows, LABELS, menuItemsOf, perform } from './message-action-list.js';
-import { openMessageSheet } from './message-sheet.js';
 import { offerQuickReactions } from './quick-reactions.js';
 
 /** @typedef {import('../logic/entry.js').Entry} Entry */
@@ -85,7 +85,7 @@ export class MessageActions {
     if (!entry) return;
     // The focus returns here, and not to a text field whose keyboard would open again.
     message.focus({ preventScroll: true });
-    openMessageSheet(this.#timeline, entry, held.isConnected ? held : message);
+    later.openMessageSheet(this.#timeline, entry, held.isConnected ? held : message);
   }
 
   /** @param {Element} target */

@@ -1,15 +1,9 @@
 /** What the keys do that work anywhere on the page. */
 import { isMac, isTyping } from '../dom.js';
+import { later } from '../later.js';
 import { shortcutOf } from '../logic/keys.js';
 import { goBack, goTo } from '../navigation.js';
 import { ACTIVITY, CHANNELS, listOfAddress, PEOPLE, PRIVATE, routeTo, SAVED, THREADS, UNREADS } from '../route.js';
-import { openDetails } from './details.js';
-import { focusPane } from './panes.js';
-import { openPeople, openSwitcher } from './pickers.js';
-import { openSearch, searchIn } from './search-opening.js';
-import { openSettings } from './settings-dialog.js';
-import { openShortcuts } from './shortcuts.js';
-import { openStatus } from './status-dialog.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 
@@ -19,25 +13,25 @@ function actionsOf(client) {
   const shown = !!store.shown && store.get(store.shown);
   const list = listOfAddress();
   return {
-    switcher: () => openSwitcher(client),
-    search: () => openSearch(client),
-    searchHere: shown && (() => searchIn(client, shown)),
+    switcher: () => later.openSwitcher(client),
+    search: () => later.openSearch(client),
+    searchHere: shown && (() => later.searchIn(client, shown)),
     unreads: () => goTo(UNREADS),
     activity: () => goTo(ACTIVITY),
     threads: () => goTo(THREADS),
     saved: () => goTo(SAVED),
     private: () => goTo(PRIVATE),
-    write: () => openPeople(client),
+    write: () => later.openPeople(client),
     channels: !client.guest && (() => goTo(CHANNELS)),
     people: () => goTo(PEOPLE),
-    details: shown && (() => openDetails(client, shown)),
-    status: () => openStatus(client),
-    settings: () => openSettings(client),
+    details: shown && (() => later.openDetails(client, shown)),
+    status: () => later.openStatus(client),
+    settings: () => later.openSettings(client),
     firstUnread: shown && (() => reading.visits.get(store.panel ?? shown.feed)?.jumpToUnread()),
     closePanel: shown && !!(list ?? store.panel) && (() => goBack(list ?? routeTo(shown.id))),
-    nextPane: () => focusPane(1),
-    previousPane: () => focusPane(-1),
-    help: openShortcuts,
+    nextPane: () => later.focusPane(1),
+    previousPane: () => later.focusPane(-1),
+    help: later.openShortcuts,
   };
 }
 

@@ -1,12 +1,12 @@
 /** The line about notifications at the end of the sidebar. */
 import { button, h, iconButton } from '../dom.js';
+import { later } from '../later.js';
 import { deviceOf } from '../notifications.js';
 import { openPopover } from '../parts/popover.js';
 import { row } from '../parts/row.js';
 import { t } from '../settings.js';
 import { pauseText } from './notification-parts.js';
 import { View } from './view.js';
-import { openWorkingHours } from './working-hours.js';
 
 /** The states that the sidebar reports unasked, since notifications are on and yet miss a closed page. */
 const FAULTS = ['no_worker', 'no_push_service', 'subscription_failed', 'bad_endpoint'];
@@ -29,7 +29,7 @@ class Offer extends View {
     }
     const { state } = deviceOf(client);
     if (this.#isOffered(state)) return [this.#drawQuestion(state)];
-    const change = button(t.arranging.hours.change, () => openWorkingHours(client), 'link');
+    const change = button(t.arranging.hours.change, () => later.openWorkingHours(client), 'link');
     return [preferences.isOffHours && h('div', { class: 'off-hours' }, row({ symbol: 'bellOff', title: t.arranging.hours.outside }), change)];
   }
 

@@ -1,12 +1,12 @@
 /** Says who somebody is, at their name or picture. */
 import { button, h, icon } from '../dom.js';
+import { later } from '../later.js';
 import { isolate } from '../logic/names.js';
 import { addressOfPhone, PROFILE_FIELDS } from '../logic/profiles.js';
 import { go } from '../navigation.js';
 import { openPopover } from '../parts/popover.js';
 import { t } from '../settings.js';
 import { statusParts } from './away-note.js';
-import { openManagement } from './manage-person.js';
 import { avatar, drawSymbol } from './symbol.js';
 import { View } from './view.js';
 
@@ -121,7 +121,7 @@ class PersonCard extends View {
     const label = removed ? texts.read : isSelf ? texts.notes : texts.write;
     return h('div', { class: 'buttons' },
       button([icon('chat'), label], closeAnd(() => go(`@${user}`)), removed ? '' : 'primary', { name: 'write', autofocus: true }),
-      client.admin && button(texts.manage, closeAnd(() => openManagement(client, user)), '', { name: 'manage' }));
+      client.admin && button(texts.manage, closeAnd(() => later.openManagement(client, user)), '', { name: 'manage' }));
   }
 
   /** @returns {Promise<void>} */

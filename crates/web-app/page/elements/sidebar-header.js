@@ -1,15 +1,12 @@
 /** The two ends of the sidebar: the team with its menu, and the user with theirs. */
 import { button, h, icon, iconButton } from '../dom.js';
+import { later } from '../later.js';
 import { menuItem, openMenu, SEPARATOR } from '../parts/menu.js';
 import { row } from '../parts/row.js';
 import { ADMIN, CHANNELS, INVITATIONS, PEOPLE } from '../route.js';
 import { t } from '../settings.js';
-import { waitingLogins } from './admin/sections.js';
+import { waitingLogins } from './admin/waiting-logins.js';
 import { statusText } from './away-note.js';
-import { openCreation } from './create-channel.js';
-import { openSwitcher } from './pickers.js';
-import { openSelfMenu } from './self-menu.js';
-import { openNewSection } from './sidebar-menus.js';
 import { avatar } from './symbol.js';
 import { View } from './view.js';
 
@@ -26,8 +23,8 @@ function openTeamMenu(client, anchor) {
     menuItem('people', 'people', t.team.people.title, PEOPLE),
     !guest && menuItem('invite', 'personAdd', t.frame.invite, INVITATIONS),
     SEPARATOR,
-    !guest && menuItem('new-channel', 'plus', t.frame.newChannel, () => openCreation(client, '')),
-    menuItem('new-section', 'list', t.arranging.newSection, () => openNewSection(client)),
+    !guest && menuItem('new-channel', 'plus', t.frame.newChannel, () => later.openCreation(client, '')),
+    menuItem('new-section', 'list', t.arranging.newSection, () => later.openNewSection(client)),
     SEPARATOR,
     admin && menuItem('administration', 'shield', t.frame.administration, ADMIN, waitingLogins(client)),
   ], teamName(client));
@@ -37,7 +34,7 @@ function openTeamMenu(client, anchor) {
 const opensSelfMenu = (client) => ({
   title: t.frame.self,
   'aria-haspopup': 'dialog',
-  onclick: (/** @type {Event} */ { currentTarget }) => openSelfMenu(client, /** @type {HTMLElement} */ (currentTarget)),
+  onclick: (/** @type {Event} */ { currentTarget }) => later.openSelfMenu(client, /** @type {HTMLElement} */ (currentTarget)),
 });
 
 /** The team's name. On a small screen, it also has what stands for the field and the footer. */
@@ -54,7 +51,7 @@ export class SidebarHeader extends View {
     const name = people.label(user);
     return [
       h('h1', null, menu),
-      isCompact && iconButton('search', t.frame.find, () => openSwitcher(client), { class: 'icon-button jump' }),
+      isCompact && iconButton('search', t.frame.find, () => later.openSwitcher(client), { class: 'icon-button jump' }),
       isCompact && button([avatar(name, people.pictureOf(user)), h('span', { class: 'spoken' }, t.frame.self)], null, 'icon-button self', opensSelfMenu(client)),
     ];
   }

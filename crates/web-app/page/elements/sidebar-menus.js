@@ -9,6 +9,7 @@ import { field, form } from '../parts/forms.js';
 import { menuItem, openMenu } from '../parts/menu.js';
 import { t } from '../settings.js';
 import { complaint, explain } from './complaint.js';
+import { TITLES } from './sidebar-section.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 /** @typedef {import('../logic/store.js').Conversation} Conversation */
@@ -16,10 +17,6 @@ import { complaint, explain } from './complaint.js';
 
 /** The most characters in a section's name. */
 const LONGEST = 64;
-/** The names of the sections that everybody has. @type {Record<string, string>} */
-export const TITLES = {
-  favourites: t.arranging.favourites, people: t.sidebar.people, channels: t.sidebar.channels, muted: t.arranging.muted,
-};
 
 /** @param {Client} client @param {HTMLElement} anchor @param {string} title @param {(Action | false)[]} actions @returns {void} */
 function offer(client, anchor, title, actions) {

@@ -1,5 +1,6 @@
 /** Draws the links of the sidebar. */
 import { h, icon, iconButton } from '../dom.js';
+import { later } from '../later.js';
 import { isolate } from '../logic/names.js';
 import { isRoom, titleOf } from '../logic/store.js';
 import { onHold } from '../parts/hold.js';
@@ -7,7 +8,6 @@ import { badge, row } from '../parts/row.js';
 import { listOfAddress, routeTo } from '../route.js';
 import { t } from '../settings.js';
 import { statusParts, statusText } from './away-note.js';
-import { openConversationMenu } from './sidebar-menus.js';
 import { botTag, drawSymbol, guestTag, isWithGuest, kindOf, pictureOf } from './symbol.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
@@ -44,7 +44,7 @@ export function drawRow(client, look) {
   const { id } = conversation;
   const [href, draftHref] = [routeTo(id, { thread }), routeTo(id, { thread: draft })];
   const pencil = draft !== undefined && mark(icon('pencil'), t.composer.draft);
-  const openMenu = (/** @type {HTMLElement} */ anchor) => openConversationMenu(client, conversation, anchor);
+  const openMenu = (/** @type {HTMLElement} */ anchor) => later.openConversationMenu(client, conversation, anchor);
   const link = row({
     symbol: drawSymbol(kind, name, picture),
     title: name,

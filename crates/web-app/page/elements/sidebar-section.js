@@ -1,12 +1,11 @@
 import { button, h, icon, iconButton, reconcile, redraw } from '../dom.js';
+import { later } from '../later.js';
 import { isolate } from '../logic/names.js';
 import { splitRows, visibleRows } from '../logic/sections.js';
 import { row } from '../parts/row.js';
 import { CHANNELS } from '../route.js';
 import { t } from '../settings.js';
 import { setText } from './page.js';
-import { openChannels, openPeople } from './pickers.js';
-import { openSectionMenu, TITLES } from './sidebar-menus.js';
 import { drawRow, lookOf, looksSame } from './sidebar-row.js';
 
 /** @typedef {import('../logic/sections.js').Section} Section */
@@ -30,7 +29,7 @@ export class SidebarSection extends HTMLElement {
   #fold;
   #options;
   #more;
-  #browse = iconButton('plus', t.sidebar.browse, () => openChannels(this.#client));
+  #browse = iconButton('plus', t.sidebar.browse, () => later.openChannels(this.#client));
   #client;
 
   /** @param {import('../logic/client.js').Client} client @param {Section} section */
@@ -38,12 +37,12 @@ export class SidebarSection extends HTMLElement {
     super();
     this.#client = client;
     this.#fold = button([icon('forward'), this.#name], () => client.preferences.arrangement.toggleFold(key), 'fold');
-    this.#options = id ? iconButton('more', '', () => openSectionMenu(client, id, header), { name: 'options', 'aria-haspopup': 'dialog' }) : undefined;
-    this.#more = button('', () => openPeople(client), 'link more');
+    this.#options = id ? iconButton('more', '', () => later.openSectionMenu(client, id, header), { name: 'options', 'aria-haspopup': 'dialog' }) : undefined;
+    this.#more = button('', () => later.openPeople(client), 'link more');
     this.setAttribute('role', 'group');
     const header = h('header', null, h('h2', null, this.#fold), this.#options,
       key === 'channels' && this.#browse,
-      key === 'people' && iconButton('plus', t.sidebar.talk, () => openPeople(client)));
+      key === 'people' && iconButton('plus', t.sidebar.talk, () => later.openPeople(client)));
     this.append(header, this.#list, this.#rest, this.#more, this.#empty);
     new IntersectionObserver((changes) => changes.at(-1)?.isIntersecting && this.#drawMore()).observe(this.#rest);
     this.#list.addEventListener('dragstart', ({ target, dataTransfer }) =>
@@ -91,7 +90,7 @@ export class SidebarSection extends HTMLElement {
   /** An empty section offers the way to fill it. @param {string} key @returns {HTMLElement} */
   #drawEmpty(key) {
     const client = this.#client;
-    if (key === 'people') return row({ symbol: 'plus', title: t.frame.begin, press: () => openPeople(client) });
+    if (key === 'people') return row({ symbol: 'plus', title: t.frame.begin, press: () => later.openPeople(client) });
     if (key === 'channels' && !client.guest) return row({ symbol: 'search', title: t.frame.browse, href: CHANNELS });
     return h('p', { class: 'empty' }, key === 'channels' ? t.sidebar.noChannels : t.arranging.empty);
   }
@@ -116,5 +115,10 @@ export class SidebarSection extends HTMLElement {
     });
   }
 }
+
+/** The names of the sections that everybody has. @type {Record<string, string>} */
+export const TITLES = {
+  favourites: t.arranging.favourites, people: t.sidebar.people, channels: t.sidebar.channels, muted: t.arranging.muted,
+};
 
 customElements.define('papo-section', SidebarSection);

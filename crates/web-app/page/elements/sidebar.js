@@ -1,9 +1,9 @@
 import { button, h, icon, modifier, reconcile } from '../dom.js';
+import { later } from '../later.js';
 import { sectionsOf } from '../logic/sections.js';
 import { isRoom } from '../logic/store.js';
 import { t } from '../settings.js';
 import { notificationOffer } from './notification-offer.js';
-import { openSwitcher } from './pickers.js';
 import { PlaceRows } from './places.js';
 import { SidebarFooter, SidebarHeader } from './sidebar-header.js';
 import { moveFocus, pressShortcut } from './sidebar-keys.js';
@@ -32,7 +32,7 @@ export class Sidebar extends View {
   #header = new SidebarHeader();
   #places = new PlaceRows();
   #footer = new SidebarFooter();
-  #field = button([icon('search'), h('span', { class: 'name' }, t.frame.find), h('kbd', null, modifier('K'))], () => openSwitcher(this.client), 'jump');
+  #field = button([icon('search'), h('span', { class: 'name' }, t.frame.find), h('kbd', null, modifier('K'))], () => later.openSwitcher(this.client), 'jump');
   #sections = h('div', { onkeydown: moveFocus });
   #scroller = new SidebarScroller([h('nav', { 'aria-label': t.sidebar.label }, this.#sections), this.home], () => this.update());
 

@@ -1,4 +1,5 @@
 import { button, h } from '../dom.js';
+import { later } from '../later.js';
 import { textFor } from '../logic/texts.js';
 import { confirm } from '../parts/dialog.js';
 import { section } from '../parts/forms.js';
@@ -8,7 +9,6 @@ import { t } from '../settings.js';
 import { addressOfLogin, addressToReturnTo, withProvider } from '../sso.js';
 import { withCode } from './code.js';
 import { explain } from './complaint.js';
-import { dropPassword } from './drop-password.js';
 import { warning } from './page.js';
 
 /** The sentence for an outcome that is a failure. Anybody can write an outcome into a link. @param {string} outcome @returns {string | undefined} */
@@ -74,7 +74,7 @@ export function ssoSection(client, { label }, isSuspended) {
   const element = section({ title: t.sso.title, hint, level: 'h3' },
     !me?.sso && isSuspended && warning(t.errors.login_suspended),
     !me?.sso && button(t.sso.connect(label), () => client.attempt(beginConnecting()), '', { name: 'connect' }),
-    mayDrop && button(t.logins.passwords.drop, () => dropPassword(client), '', { name: 'drop-password' }));
+    mayDrop && button(t.logins.passwords.drop, () => later.dropPassword(client), '', { name: 'drop-password' }));
   element.classList.add('sso');
   return element;
 }

@@ -1,10 +1,10 @@
 /** What is above the first message of a timeline: a heading, a placeholder while it loads, or an error. */
 import { button, h, icon, redraw } from '../dom.js';
+import { later } from '../later.js';
 import { isRoom, isWithDeleted, labelOf } from '../logic/store.js';
 import { goTo } from '../navigation.js';
 import { INVITATIONS } from '../route.js';
 import { t } from '../settings.js';
-import { openAddMember } from './member-list.js';
 import { emptyState } from './page.js';
 
 /** @typedef {import('./timeline.js').Timeline} Timeline */
@@ -32,7 +32,7 @@ function contentOf(kind, timeline) {
   if (kind !== 'begin' || !conversation) return [];
   const { title, hint, offer } = headingOf(client, conversation);
   const action = offer === 'invite' ? button([icon('plus'), t.team.home.invitationStep[0]], () => goTo(INVITATIONS), 'primary')
-    : offer && button([icon('plus'), t.people.add], () => openAddMember(client, conversation));
+    : offer && button([icon('plus'), t.people.add], () => later.openAddMember(client, conversation));
   return [h('h2', null, title), h('p', null, hint), action];
 }
 

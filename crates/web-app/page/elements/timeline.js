@@ -1,5 +1,6 @@
 import { button, h, icon, isTouch, reconcile } from '../dom.js';
 import { afterFrame } from '../frame.js';
+import { later } from '../later.js';
 import { UnfinishedEdits } from '../logic/edits.js';
 import { hasContent } from '../logic/entry.js';
 import { awaitedIn, withChanges } from '../logic/pending.js';
@@ -17,7 +18,6 @@ import { drawRow } from './message.js';
 import { previewOf } from './previews/card.js';
 import { savedStateOf } from './saved-mark.js';
 import { Anchor } from './timeline-anchor.js';
-import { openDateMenu } from './timeline-dates.js';
 import { createDayLabel } from './timeline-day.js';
 import { drawIntro } from './timeline-intro.js';
 import { measure, watchAttention } from './timeline-sight.js';
@@ -234,7 +234,7 @@ export class Timeline extends View {
   /** @param {Element} pressed */
   #offerDates(pressed) {
     const day = pressed.closest('[data-date]');
-    if (day instanceof HTMLElement && this.conversation) openDateMenu(this.client, this.conversation, day);
+    if (day instanceof HTMLElement && this.conversation) later.openDateMenu(this.client, this.conversation, day);
   }
 
   /** Starts with the entries around an index, or with the newest. @param {number} [start] */

@@ -1,4 +1,5 @@
 import { button, h, icon } from '../dom.js';
+import { later } from '../later.js';
 import { isolate } from '../logic/names.js';
 import { isMessage } from '../logic/pending.js';
 import { labelOf } from '../logic/store.js';
@@ -6,7 +7,6 @@ import { countUnsent } from '../logic/unsent.js';
 import { routeTo } from '../route.js';
 import { t } from '../settings.js';
 import { View } from './view.js';
-import { openWaitingList } from './waiting-list.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 
@@ -33,7 +33,7 @@ export class UnsentBar extends View {
     const sentences = sentenceOf(failed, 'failed') + sentenceOf(waiting, 'waiting');
     if (!sentences || isInline !== joinsConnectionLine(client)) return [];
     const next = only && h('a', { href: routeTo(only.conversation.id, { thread: only.thread }) }, t.unsent.show(isolate(labelOf(only.conversation))));
-    const showAll = button(t.waiting.show, () => openWaitingList(client), 'link', { name: 'show-waiting', 'aria-haspopup': 'dialog' });
+    const showAll = button(t.waiting.show, () => later.openWaitingList(client), 'link', { name: 'show-waiting', 'aria-haspopup': 'dialog' });
     return [!isInline && icon(hasFailed ? 'alert' : 'clock'), h('span', null, sentences, next, next && ' · ', showAll)];
   }
 }

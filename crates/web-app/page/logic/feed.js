@@ -60,6 +60,8 @@ export class Feed {
   #asOf = 0;
   /** The request whose answer is awaited. Answers to others are outdated. @type {{limit: number, isRefresh?: boolean} | undefined} */
   #request;
+  /** The newest page, while it is unknown where the feed opens. It is used once. @type {Promise<ChatEvent | undefined> | undefined} */
+  #prefetched;
 
   /** @param {Source} source @param {Selection} [selection] */
   constructor(source, { thread, pinned } = {}) {
@@ -122,6 +124,11 @@ export class Feed {
   /** Whether no entry is missing or outdated. @returns {boolean} */
   get isCurrent() {
     return !this.isStale && !this.isOld && !this.#request?.isRefresh;
+  }
+
+  /** Asks for the newest page without showing it. That saves `open` a round trip, unless it must begin earlier. */
+  prefetch() {
+    this.#prefetched ??= this.#fetch({ limit: PAGE }).catch(() => undefined);
   }
 
   /** Fetches the first page, which replaces all entries. @returns {Promise<void>} */
@@ -224,6 +231,7 @@ export class Feed {
 
   /** Keeps only the newest entries, while the feed is not shown. */
   rest() {
+    this.#prefetched = undefined;
     if (this.found || this.#around || this.newer || !this.isCurrent) this.aimAt();
     if (this.entries.length <= 2 * AT_REST) return;
     this.entries = this.entries.slice(-AT_REST);
@@ -243,9 +251,12 @@ export class Feed {
   async #load(request) {
     this.#request = request;
     this.failure = undefined;
+    const prefetched = this.#prefetched;
+    this.#prefetched = undefined;
     let page;
     try {
-      page = await this.#fetch(request);
+      page = prefetched && await prefetched;
+      if (!page || !reaches(page, request.around)) page = await this.#fetch(request);
     } catch (/** @type {any} */ failure) {
       const keepsOld = this.isOld && PASSING.has(failure.reason);
       if (keepsOld) await new Promise((resolve) => setTimeout(resolve, RETRY));
@@ -299,6 +310,9 @@ export class Feed {
     this.entries = [...byIndex.values()].sort((a, b) => a.index - b.index);
   }
 }
+
+/** Whether the newest page has an index, and something before it. @param {ChatEvent} page @param {number} [index] @returns {boolean} */
+const reaches = (page, index) => !index || !page.older || Math.min(...indexesOf(page)) < index;
 
 /** A page may end within a long run of events, and then have no message at all. @param {ChatEvent} page @returns {number[]} */
 const indexesOf = ({ messages, events = [] }) => [...messages, ...events].map(({ index }) => index);

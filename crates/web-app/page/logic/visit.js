@@ -88,6 +88,7 @@ export class Visit {
     if (marked === Infinity && !markers.isMarking) this.#markBefore = Math.min(this.#markBefore, mark);
     const isNew = this.#mark === undefined;
     if (this.#feed.isOld) return this.#updateInCopy();
+    if (!markers.hasAnswer && this.#feed.loaded === 'no' && !this.#feed.found) this.#feed.prefetch();
     // A mark can take long to be stored.
     if (isNew && markers.hasAnswer && markers.isMarking && this.#feed.loaded === 'no') this.#feed.open();
     if (isNew && (!markers.hasAnswer || markers.isMarking)) return;

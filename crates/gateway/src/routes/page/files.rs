@@ -46,20 +46,29 @@ impl File {
     ) -> Self {
         let mut gzip = GzEncoder::new(Vec::new(), Compression::default());
         let gzip = gzip.write_all(plain).and_then(|()| gzip.finish()).expect("writing to memory cannot fail");
-        Self::new(papo_web_app::File { path, media_type, hash, size: plain.len(), gzip: gzip.leak() })
+        Self::new(papo_web_app::File {
+            path,
+            media_type,
+            hash,
+            size: plain.len(),
+            gzip: gzip.leak(),
+            brotli: &[],
+        })
     }
 
     /// Answers with the content, unless the browser has it.
     pub(in crate::routes) fn respond(&self, headers: &HeaderMap) -> Response {
-        let is_compressed = self.built.gzip.len() < self.built.size && accepts_gzip(headers);
-        // A strong tag would promise the same bytes in both encodings.
-        let tag = format!("{}\"{}\"", if is_compressed { "W/" } else { "" }, self.built.hash);
+        let compressed = [("br", self.built.brotli), ("gzip", self.built.gzip)]
+            .into_iter()
+            .find(|(coding, bytes)| (1..self.built.size).contains(&bytes.len()) && accepts(headers, coding));
+        // A strong tag would promise the same bytes in all encodings.
+        let tag = format!("{}\"{}\"", if compressed.is_some() { "W/" } else { "" }, self.built.hash);
         let about = [(CACHE_CONTROL, self.caching()), (VARY, "accept-encoding"), (ETAG, &tag)];
         if is_known(headers, self.built.hash) {
             return (StatusCode::NOT_MODIFIED, about).into_response();
         }
-        let encoding = is_compressed.then_some([(CONTENT_ENCODING, "gzip")]);
-        let body = if is_compressed { Bytes::from_static(self.built.gzip) } else { self.plain() };
+        let encoding = compressed.map(|(coding, _)| [(CONTENT_ENCODING, coding)]);
+        let body = compressed.map_or_else(|| self.plain(), |(_, bytes)| Bytes::from_static(bytes));
         (about, [(CONTENT_TYPE, self.built.media_type)], encoding, body).into_response()
     }
 
@@ -108,7 +117,7 @@ fn close(http: Version) -> Option<[(HeaderName, &'static str); 1]> {
 }
 
 /// Reads `Accept-Encoding` (RFC 9110, 12.5.3).
-fn accepts_gzip(headers: &HeaderMap) -> bool {
+fn accepts(headers: &HeaderMap, coding: &str) -> bool {
     let weight_of = |coding: &str| {
         entries(headers, ACCEPT_ENCODING).find_map(|entry| {
             let (name, weight) = entry.split_once(';').unwrap_or((entry, "q=1"));
@@ -116,8 +125,8 @@ fn accepts_gzip(headers: &HeaderMap) -> bool {
             name.trim().eq_ignore_ascii_case(coding).then_some(weight)
         })
     };
-    let gzip = weight_of("gzip").or_else(|| weight_of("*"));
-    gzip > Some(0.0) && gzip >= weight_of("identity")
+    let weight = weight_of(coding).or_else(|| weight_of("*"));
+    weight > Some(0.0) && weight >= weight_of("identity")
 }
 
 /// The entries of a header that is a list.
@@ -161,14 +170,14 @@ mod tests {
 
     #[test]
     fn only_a_client_that_accepts_gzip_gets_it() {
-        let accepts = |codings| accepts_gzip(&headers(&format!("accept-encoding: {codings}")));
+        let accepts = |codings| super::accepts(&headers(&format!("accept-encoding: {codings}")), "gzip");
         for codings in ["gzip", "br, GZIP ; q=0.5", "*", "*;q=0, gzip", "identity, gzip"] {
             assert!(accepts(codings), "{codings}");
         }
         for codings in ["br", "gzipped", "gzip;q=0", "*, gzip;q=0.0", "gzip;q=0.5, identity", "gzip;q=much"] {
             assert!(!accepts(codings), "{codings}");
         }
-        assert!(!accepts_gzip(&HeaderMap::new()));
+        assert!(!super::accepts(&HeaderMap::new(), "gzip"));
     }
 
     proptest::proptest! {
@@ -176,7 +185,7 @@ mod tests {
 
         #[test]
         fn fuzz_a_refusal_of_gzip_stands(others in "(br|identity|q=|NaN|inf|[-*,;=. 0-9]){0,12}") {
-            assert!(!accepts_gzip(&headers(&format!("accept-encoding: {others},gzip;q=0"))));
+            assert!(!accepts(&headers(&format!("accept-encoding: {others},gzip;q=0")), "gzip"));
         }
     }
 }

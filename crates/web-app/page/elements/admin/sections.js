@@ -14,6 +14,7 @@ import { programsSection } from './programs.js';
 import { securitySection } from './security.js';
 import { storageSection } from './storage.js';
 import { teamSection } from './team.js';
+import { waitingLogins } from './waiting-logins.js';
 
 /** @typedef {import('../../logic/client.js').Client} Client */
 /**
@@ -33,12 +34,6 @@ const titles = t.admin.sections;
 function problems({ health }) {
   const count = health.problems.length;
   return badge(count, true, t.admin.problems(count));
-}
-
-/** The count of the logins that wait for an administrator. @param {Client} client @returns {HTMLElement | false} */
-export function waitingLogins({ accountNews }) {
-  const count = accountNews.refusedLogins.length;
-  return badge(count, true, t.logins.refused.waiting(count));
 }
 
 /** @type {Section[]} */

@@ -1,7 +1,7 @@
 /** The card under the message that has started a call. */
 import { button, h, icon } from '../../dom.js';
+import { later } from '../../later.js';
 import { t } from '../../settings.js';
-import { joinCall } from './joining.js';
 import { namesOf } from './words.js';
 
 /** @typedef {import('../../logic/client.js').Client} Client */
@@ -37,7 +37,7 @@ export function callDetailsOf(client, entry) {
 /** @param {CallDetails & {entry: Entry}} row @param {Client} client @returns {HTMLElement | undefined} */
 export function drawCallCard({ entry, callState, callDetail, callAction }, client) {
   if (!callState) return undefined;
-  const join = () => joinCall(client, client.store.get(entry.id));
+  const join = () => later.joinCall(client, client.store.get(entry.id));
   return h('div', { class: 'call-card', 'data-state': callState, 'aria-live': 'off' },
     icon(callState === 'running' ? 'handset' : 'hangUp'),
     h('div', { class: 'call-lines' }, h('strong', null, t.calls[callState]), callDetail && h('span', { class: 'hint name' }, callDetail)),

@@ -1,5 +1,5 @@
 /** The ways into a call. */
-import { button, icon } from '../../dom.js';
+import { button } from '../../dom.js';
 import { LiveKitRoom } from '../../livekit/room.js';
 import { Participation } from '../../logic/calls/participation.js';
 import { t } from '../../settings.js';
@@ -21,17 +21,4 @@ export function drawRetryButton(client, { conversation, call, hadMicrophone }) {
   const hasEnded = call !== undefined && client.calls.in(conversation)?.call !== call;
   const retry = () => new Participation(client, conversation, callTools()).begin(t.calls.message, hadMicrophone);
   return !hasEnded && client.calls.mayEnter(conversation) && button(t.retry, retry, '', { name: 'retry' });
-}
-
-/** The button in a conversation's header. @param {Client} client @param {Conversation} conversation @returns {HTMLElement | false} */
-export function drawCallButton(client, conversation) {
-  const { calls } = client;
-  const running = calls.in(conversation);
-  const isIn = calls.isIn(conversation);
-  if (!isIn && !calls.mayEnter(conversation)) return false;
-  const action = isIn ? t.calls.show : running ? t.calls.join : t.calls.start;
-  const count = running?.users.length || undefined;
-  const label = count ? `${action}, ${t.calls.count(count)}` : action;
-  const look = running || isIn ? 'icon-button call-button is-on' : 'icon-button call-button';
-  return button([icon('handset'), count], () => joinCall(client, conversation), look, { name: 'join-call', title: label, 'aria-label': label });
 }

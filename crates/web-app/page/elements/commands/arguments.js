@@ -72,7 +72,7 @@ export async function recipientIn(destination, command) {
   return { conversation: client.store.get(`@${user}`), rest };
 }
 
-/** Words after such a command would be lost, so they are refused. @param {(destination: Destination) => unknown} run @returns {import('../sending.js').Action} */
+/** Words after such a command would be lost, so they are refused. @param {(destination: Destination) => unknown} run @returns {import('./running.js').Action} */
 export const withoutArguments = (run) => async (destination, { word, rest }) => {
   if (rest) throw complaint(t.everyday.alone(word));
   await run(destination);

@@ -16,7 +16,7 @@ import { LONGEST_STATUS, openStatus, saveStatus } from '../status-dialog.js';
 import { conversationIn, PATIENCE, withoutArguments } from './arguments.js';
 
 /** @typedef {import('../../logic/client.js').Client} Client */
-/** @typedef {import('../sending.js').Action} Action */
+/** @typedef {import('./running.js').Action} Action */
 
 const texts = t.everyday;
 const OFF = /^(off|clear|end|stop|resume|0|desligar|desativar|limpar|apagar|parar|retomar)$/i;

@@ -20,7 +20,7 @@ function managed(destination, right) {
   return channel;
 }
 
-/** @satisfies {Record<string, import('../sending.js').Action>} */
+/** @satisfies {Record<string, import('./running.js').Action>} */
 export const PLACE_ACTIONS = {
   people: withoutArguments(() => goTo(PEOPLE)),
   saved: withoutArguments(() => goTo(SAVED)),

@@ -31,7 +31,7 @@ async function recipient(destination, command) {
   return { conversation: client.store.get(`@${client.user}`), rest };
 }
 
-/** @type {import('../sending.js').Action} */
+/** @type {import('./running.js').Action} */
 export async function remind(destination, command) {
   const { client } = destination;
   if (/^list(ar?)?$/i.test(command.rest)) {

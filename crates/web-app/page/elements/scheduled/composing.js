@@ -1,10 +1,10 @@
 /** What scheduling adds to the field for new messages. */
 import { button, h, icon, iconButton, redraw } from '../../dom.js';
+import { later } from '../../later.js';
 import { explain } from '../../logic/actions.js';
 import { draftOf } from '../../logic/files/held.js';
 import { t } from '../../settings.js';
 import { listButton } from './list.js';
-import { chooseTime } from './send-later.js';
 import { whenText } from './time-choice.js';
 
 /** @typedef {import('../sending.js').Destination} Destination */
@@ -71,7 +71,7 @@ export class Scheduling {
   async #choose() {
     if (!this.#destination) return;
     const { client, conversation, thread } = this.#destination;
-    const timing = await chooseTime(client, this.button, client.uploads.inDraft(draftOf(conversation.id, thread)).length > 0);
+    const timing = await later.chooseTime(client, this.button, client.uploads.inDraft(draftOf(conversation.id, thread)).length > 0);
     if (timing) this.#submit(timing);
   }
 

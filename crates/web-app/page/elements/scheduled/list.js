@@ -1,5 +1,6 @@
 /** The list of the user's scheduled messages, and what leads to it from every screen. */
 import { button, h, icon, reconcile } from '../../dom.js';
+import { later } from '../../later.js';
 import { summaryOf } from '../../logic/files/display.js';
 import { isolate } from '../../logic/names.js';
 import { labelOf } from '../../logic/store.js';
@@ -13,7 +14,7 @@ import { explain } from '../complaint.js';
 import { emptyState } from '../page.js';
 import { copySource } from '../source.js';
 import { View } from '../view.js';
-import { editScheduled, explainChange } from './editor.js';
+import { explainChange } from './editor.js';
 import { ruleText } from './rule-text.js';
 import { whenText } from './time-choice.js';
 
@@ -66,7 +67,7 @@ function drawItem(client, scheduled) {
     h('div', { class: 'waiting-choices' },
       refused && message && choice('copy', t.content.copySource, () => copySource(client, { text: message })),
       refused && repeats && choice('resume', t.repeats.resume, () => client.attempt(client.scheduled.resume(scheduled, repeats).catch(explainChange(scheduled)))),
-      choice('change', texts.change, () => editScheduled(client, scheduled)),
+      choice('change', texts.change, () => later.editScheduled(client, scheduled)),
       choice('now', texts.now, () => client.attempt(sendNow(client, scheduled))),
       !refused && repeats && choice('stop-repeating', t.repeats.stop, () => client.attempt(stopRepeating(client, scheduled))),
       choice('withdraw', texts.withdraw, () => client.attempt(withdraw(client, scheduled)))));
