@@ -34,7 +34,7 @@ export function findCutTexts() {
     const runsOut = element.clientWidth > 0 && element.scrollWidth > element.clientWidth + 1 && getComputedStyle(element).textOverflow !== 'ellipsis';
     return runsOut || left < -1 || right > innerWidth + 1 || splitsWord(element);
   };
-  const candidates = document.querySelectorAll(':is(a, button, dt, h1, h2, h3, label, legend, p, select, span, summary):not(:is(code, pre, .text) *, [aria-hidden=true])');
+  const candidates = document.querySelectorAll(':is(a, button, dt, h1, h2, h3, label, legend, p, select, span, summary):not(:is(code, pre, .text) *, [aria-hidden=true], .portrait)');
   return [...candidates].filter((element) => element.innerText?.trim() && isCut(element)).map(({ innerText }) => innerText.slice(0, 60));
 }
 

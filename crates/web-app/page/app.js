@@ -8,7 +8,7 @@ import { ChatPage } from './elements/chat-page.js';
 import { LoginForm } from './elements/login-form.js';
 import { offerShare, reportShareProblem } from './elements/incoming-share.js';
 import { mailLinkScreen, opensMailLink } from './elements/mail/links.js';
-import { later, preloadParts } from './later.js';
+import { fetchParts, later } from './later.js';
 import { raiseNotice, showNotice, showSlowWrites } from './parts/notice.js';
 import { ignoreRepeatedPresses } from './parts/repeats.js';
 import { reloadFailedMedia } from './elements/picture.js';
@@ -124,7 +124,7 @@ function showLogin(options, keepsCopy = false) {
   if (!options.current && !keepsCopy) eraseCopy();
   document.title = 'Papo';
   show(Object.assign(new LoginForm(), { done: showChat, ...options }));
-  afterFrame().then(preloadParts);
+  afterFrame().then(fetchParts);
 }
 
 /** @param {string} registration @param {Session} [current] */
@@ -153,7 +153,7 @@ async function showFactorSetup(who, isNewcomer) {
   document.title = 'Papo';
   try {
     const state = await askSession('second_factor');
-    if (state.secret) show(await later.requiredSetup(who.user, state, { done, logOut }));
+    if (state.secret) show((await fetchParts()).requiredSetup(who.user, state, { done, logOut }));
     else done();
   } catch (/** @type {any} */ error) {
     showWaiting(t.errorText(error));
@@ -183,7 +183,7 @@ function showChat(who, isNewcomer = false, copy = undefined) {
   });
   const connect = () => openSocket(diagnosis);
   const device = deviceOf(() => who, copy?.rows);
-  const fileTools = fileToolsOf(user, async (file) => later.prepare(file));
+  const fileTools = fileToolsOf(user, async (file) => (await fetchParts()).prepare(file));
   const client = new Client({ user, admin, guest, connect, shelf: browserShelf, tabShelf, fileTools, device, sender: senderOf(user) });
   const isSettingUp = admin && isAtSetup();
   const page = isSettingUp ? Object.assign(new SetupSteps(), { client }) : Object.assign(new ChatPage(), { client, registration, isNewcomer });
@@ -314,7 +314,7 @@ reportShareProblem();
 sweepKeptFiles();
 // An invitation or a mail's link that is opened in this tab changes only the end of the address.
 addEventListener('hashchange', () => (invitationOfAddress() || opensMailLink()) && location.reload());
-setTimeout(preloadParts, PAUSE);
+setTimeout(fetchParts, PAUSE);
 setInterval(() => session('GET').catch(() => {}), RENEWAL);
 start().catch((error) => {
   console.error(error);

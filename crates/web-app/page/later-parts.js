@@ -14,7 +14,6 @@ import { openAddMember } from './elements/member-list.js';
 import { openMessageSheet } from './elements/message-sheet.js';
 import { focusPane } from './elements/panes.js';
 import { openChannels, openPeople, openSwitcher, pickRecipient } from './elements/pickers.js';
-import { confirmPollEdit } from './elements/polls/writing.js';
 import { editScheduled } from './elements/scheduled/editor.js';
 import { chooseTime } from './elements/scheduled/send-later.js';
 import { createBars, screenOfAddress } from './elements/screens.js';
@@ -34,11 +33,11 @@ import { provide } from './later.js';
 import { prepare } from './pictures.js';
 
 export const PARTS = {
-  attachText, chooseTime, confirmPollEdit, createBars, dropPassword, editScheduled, focusPane, forward, joinCall, logOutWithoutChat,
-  openAddMember, openChannels, openConversationMenu, openCreation, openCustomEmoji, openDateMenu, openDetails, openLevels,
-  openManagement, openMessageSheet, openNewSection, openPeople, openSearch, openSectionMenu, openSelfMenu, openSettings,
-  openShortcuts, openStatus, openSwitcher, openTextViewer, openViewer, openWaitingList, openWorkingHours, pickRecipient, prepare,
-  requiredSetup, runCommand, screenOfAddress, searchIn, startPoll,
+  attachText, chooseTime, createBars, dropPassword, editScheduled, focusPane, forward, joinCall, logOutWithoutChat, openAddMember,
+  openChannels, openConversationMenu, openCreation, openCustomEmoji, openDateMenu, openDetails, openLevels, openManagement,
+  openMessageSheet, openNewSection, openPeople, openSearch, openSectionMenu, openSelfMenu, openSettings, openShortcuts, openStatus,
+  openSwitcher, openTextViewer, openViewer, openWaitingList, openWorkingHours, pickRecipient, prepare, requiredSetup, runCommand,
+  screenOfAddress, searchIn, startPoll,
 };
 
 provide(PARTS);

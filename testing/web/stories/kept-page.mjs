@@ -110,7 +110,7 @@ test('after one visit the page opens without a network, and an upgrade and a rol
   assert.equal(await page.inputValue('textarea'), 'um rascunho');
 });
 
-test('the device keeps the language in use, and opens in that while a newly chosen one cannot be fetched', async (context) => {
+test('the device keeps the languages that were used, and opens in one of them while a newly chosen one cannot be fetched', async (context) => {
   const proxy = await startProxy(context);
   const page = await firstVisit(context, proxy);
   const speaks = (language) => page.waitForSelector(`html[lang="${language}"]:not(:has(.splash))`);
@@ -123,7 +123,7 @@ test('the device keeps the language in use, and opens in that while a newly chos
   await page.waitForSelector('html[lang=de] papo-login');
   await eventually(async () => {
     const files = await page.evaluate(async () => (await (await caches.open(`papo-page:${location.href}`)).keys()).map(({ url }) => url));
-    assert.deepEqual(files.join().match(/texts-[a-z]+/g), ['texts-de']);
+    assert.deepEqual(files.join().match(/texts-[a-z]+/g), ['texts-pt', 'texts-de']);
   });
   proxy.intercept = cut;
   await revisit(page, proxy.address);

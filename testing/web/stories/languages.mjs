@@ -11,12 +11,14 @@ const { de, en, es, fr } = LANGUAGES;
 const speaks = (page, language) => page.waitForSelector(`html[lang="${language}"]:not(:has(.splash))`);
 
 test('the page follows the browser until somebody chooses, and loads one language', async (context) => {
+  // An empty chat has no form for logging in.
+  await arrive(context, 'Primeira');
   const page = await open(browser, 'about:blank', { locale: 'es-MX' });
   context.after(() => page.context().close());
   const loaded = [];
   page.on('request', (request) => loaded.push(...request.url().match(/texts-[a-z]+/) ?? []));
   await page.goto(address);
-  await page.waitForSelector(`label :text-is("${es.login.name}")`);
+  await page.waitForSelector(`[type=submit]:text-is("${es.login.enter}")`);
   assert.deepEqual(loaded, ['texts-es']);
   assert.deepEqual(await page.locator('.languages button').allTextContents(), ['Deutsch', 'English', 'Français', 'Português']);
   await inspectInBothSizes(page, 'languages-login');
@@ -25,13 +27,13 @@ test('the page follows the browser until somebody chooses, and loads one languag
   await speaks(page, 'fr');
   await page.goto('about:blank');
   await page.goto(address);
-  await page.waitForSelector(`label :text-is("${fr.login.name}")`);
+  await page.waitForSelector(`[type=submit]:text-is("${fr.login.enter}")`);
 });
 
 test('a language that Papo lacks gets English, and the settings change it', async (context) => {
   const page = await open(browser, address, { locale: 'ja' });
   context.after(() => page.context().close());
-  await page.waitForSelector(`html[lang=en] label :text-is("${en.login.name}")`);
+  await page.waitForSelector(`[type=submit]:text-is("${en.login.enter}")`);
 
   const reader = await arrive(context, 'Liesel', { locale: 'en' });
   await meet('sprachen', reader);

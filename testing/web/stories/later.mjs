@@ -1,8 +1,9 @@
 /** The parts of the page that come after its first screen. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { pick } from '../attaching.mjs';
 import { eventually, go, LANGUAGES, say, settled } from '../people.mjs';
-import { address, arrive, arriveAsAdmin, meet } from '../stage.mjs';
+import { address, arrive, arriveAsAdmin, gone, meet } from '../stage.mjs';
 import { tour } from '../tour.mjs';
 
 const t = LANGUAGES['pt-BR'];
@@ -25,12 +26,21 @@ test('one reads and writes without them, and what needs them opens when they com
   await settled(page, 'durante');
   await go(page, '#/pessoas');
   await page.waitForSelector(`.content > :text-is("${t.loading}")`);
+  await go(page, '#/c/sem%20pressa');
+  await page.click('textarea');
+  await page.keyboard.press('Control+k');
+  await page.keyboard.type('busca');
+  assert.equal(await page.inputValue('textarea'), '', 'what is typed for the switcher is no message');
+  await page.keyboard.press('Escape');
+  await gone(page, 'dialog');
+  await go(page, '#/pessoas');
   await page.keyboard.press('Control+/');
 
   await eventually(() => assert.equal(held.length, 1));
   await held[0].continue();
   await page.waitForSelector(`dialog :text-is("${t.help.title}")`);
   await page.waitForSelector('[data-user=Tardia]', { state: 'attached' });
+  assert.equal(await page.locator('dialog[open]').count(), 1, 'the switcher was given up');
 });
 
 test('a click says that they cannot be fetched, and the page tries again by itself', async (context) => {
@@ -41,9 +51,12 @@ test('a click says that they cannot be fetched, and the page tries again by itse
   await page.reload();
   await page.click('h1 [name=details]');
   await page.waitForSelector(`.notice:has-text("${t.errors.offline}")`);
+  await pick(page, { 'nota.txt': Buffer.from('uma nota') });
 
   await page.unroute(LATER);
   await arrived(page);
+  await say(page, 'com anexo');
+  await page.waitForSelector('article:not(.pending) .file:has-text("nota.txt")');
   await page.click('h1 [name=details]');
   await page.waitForSelector('dialog [data-tab=about]');
 });

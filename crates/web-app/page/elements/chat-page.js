@@ -1,6 +1,6 @@
 import { h } from '../dom.js';
 import { afterFrame } from '../frame.js';
-import { arrivedParts, partsArrival, preloadParts } from '../later.js';
+import { arrivedParts, fetchParts, partsArrival } from '../later.js';
 import { labelOf } from '../logic/store.js';
 import { forgetHistory, go, goBack, narrowScreen, redirect, router } from '../navigation.js';
 import { showCount, watchNotifications } from '../notifications.js';
@@ -9,6 +9,7 @@ import { session } from '../session.js';
 import { t } from '../settings.js';
 import { shareTimeZone } from '../time-zone.js';
 import { watchClock } from '../time.js';
+import { IncomingCalls } from './calls/incoming.js';
 import { ConnectionStatus } from './connection-status.js';
 import { ConversationView } from './conversation-view.js';
 import { Home } from './home.js';
@@ -61,7 +62,8 @@ export class ChatPage extends View {
     client.people.deletedLabel = t.team.deletedAccount;
     client.mail.language = pageLanguage;
     const status = Object.assign(new ConnectionStatus(), { client });
-    this.replaceChildren(status, h('main', null, Object.assign(this.#sidebar, { client }), this.content, notice), Object.assign(new BottomBar(), { client }));
+    this.replaceChildren(status, Object.assign(new IncomingCalls(), { client }),
+      h('main', null, Object.assign(this.#sidebar, { client }), this.content, notice), Object.assign(new BottomBar(), { client }));
     partsArrival.then(({ createBars }) => {
       if (!this.isConnected) return;
       status.after(...createBars(client, this.isNewcomer));
@@ -135,7 +137,7 @@ export class ChatPage extends View {
     const { store } = this.client;
     const feed = store.shown ? store.get(store.shown).feed : undefined;
     this.#hasFirstScreen = !this.#last && (!feed || feed.isOld || ['yes', 'failed'].includes(feed.loaded));
-    if (this.#hasFirstScreen) afterFrame().then(preloadParts);
+    if (this.#hasFirstScreen) afterFrame().then(fetchParts);
   }
 
   /** Returns to the last conversation, unless something calls the user. Opening it earlier would mark it as read. @param {string} last */
@@ -268,7 +270,7 @@ export class ChatPage extends View {
     if (location.hash.length < 3) return undefined;
     const parts = arrivedParts();
     if (parts) return parts.screenOfAddress(client, { registration: this.registration, leaveSearch: () => this.#leaveSearch() });
-    preloadParts();
+    fetchParts();
     return this.#placeholder;
   }
 

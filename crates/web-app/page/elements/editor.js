@@ -1,5 +1,4 @@
 import { button, h, redraw } from '../dom.js';
-import { later } from '../later.js';
 import { commandIn } from '../logic/commands.js';
 import { fingerprintOf, isOvertaken } from '../logic/expectations/expectation.js';
 import { editable } from '../logic/forwards.js';
@@ -13,6 +12,7 @@ import { complaint } from './complaint.js';
 import { confirmAsText, confirmCall, confirmToken } from './confirmations.js';
 import { drawLinkedMessage } from './linked-message.js';
 import { MessageField } from './message-field.js';
+import { confirmPollEdit } from './polls/writing.js';
 import { confirmDraft, drawVersion } from './returned.js';
 import { avatar } from './symbol.js';
 import { forgetUncalled } from './uncalled.js';
@@ -62,7 +62,7 @@ export function createEditor(timeline, entry, close) {
     if (!text && !before.files?.length) return client.notice((t) => t.editor.empty);
     if (!(await confirmDraft(client, conversation, draft))) return;
     if (!(await confirmEdit({ client, conversation }, before, text))) return;
-    if (!(await later.confirmPollEdit(before, text))) return;
+    if (!(await confirmPollEdit(before, text))) return;
     if (text !== before.text || before.write?.failure) {
       forgetUncalled(conversation);
       client.edit(conversation.id, before, text);

@@ -1,7 +1,7 @@
 /** Asks where something goes that another app has shared to Papo. */
 import { h, icon } from '../dom.js';
 import { shares } from '../kept-files.js';
-import { later } from '../later.js';
+import { fetchParts } from '../later.js';
 import { MOST_KEPT } from '../logic/files/kept.js';
 import { addToDraft, isFresh, SHARE } from '../logic/files/share.js';
 import { MOST_FILES } from '../logic/files/uploads.js';
@@ -50,8 +50,9 @@ const isShown = (client) => /** @type {{client?: Client} | null} */ (document.qu
 
 /** @param {Client} client @param {Share} share */
 async function ask(client, share) {
+  const { pickRecipient } = await fetchParts();
   let isChosen = false;
-  const dialog = await later.pickRecipient(client, t.files.incoming.title, (id) => {
+  const dialog = pickRecipient(client, t.files.incoming.title, (id) => {
     isChosen = true;
     place(client, share, id);
   });

@@ -16,6 +16,7 @@ import { messageShortcuts } from './bot/shortcuts.js';
 import { copyField, copyText } from './copy.js';
 import { pickEmoji } from './emoji-picker.js';
 import { openPersonCard } from './person-card.js';
+import { confirmPollEdit } from './polls/writing.js';
 import { quote } from './quoting.js';
 import { showWhoReacted } from './reactions.js';
 import { sendAnyway } from './returned.js';
@@ -98,7 +99,7 @@ export function perform(timeline, action, entry, part, control) {
     send_anyway: () => entry.write && sendAnyway(client, entry.write),
     overwrite: async () => {
       const text = entry.write?.request.message;
-      if (await later.confirmPollEdit(entry, text)) client.edit(id, entry, text);
+      if (await confirmPollEdit(entry, text)) client.edit(id, entry, text);
     },
     discard: () => client.discard(entry.write?.request.request_id ?? ''),
     take_back: () => {

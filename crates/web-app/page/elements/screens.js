@@ -5,7 +5,6 @@ import { ActivityPage } from './activity-page.js';
 import { adminPage } from './admin/index.js';
 import { ModalBar } from './bot/modals.js';
 import { CallBar } from './calls/bar.js';
-import { IncomingCalls } from './calls/incoming.js';
 import { channelsPage } from './channel-list.js';
 import { HealthMark } from './health-mark.js';
 import { invitationsPage } from './invitations-page.js';
@@ -53,6 +52,6 @@ export function screenOfAddress(client, { registration, leaveSearch }) {
 
 /** @param {Client} client @param {boolean} isNewcomer @returns {HTMLElement[]} */
 export function createBars(client, isNewcomer) {
-  const bars = [HealthMark, ...isNewcomer ? [NameOffer] : [], AccountNotices, ReturnedBar, ModalBar, IncomingCalls, CallBar, ResultsBar];
+  const bars = [HealthMark, ...isNewcomer ? [NameOffer] : [], AccountNotices, ReturnedBar, ModalBar, CallBar, ResultsBar];
   return bars.map((Bar) => Object.assign(new Bar(), { client }));
 }

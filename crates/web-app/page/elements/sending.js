@@ -37,7 +37,7 @@ export async function send(destination, text) {
   if (holdsToken(text) && !(await confirmToken())) return false;
   const emoji = reactionIn(text);
   if (emoji) return reactToSeen(destination, emoji);
-  return botCommandIn(text) || commandIn(text) ? later.runCommand(destination, text) : say(destination, text);
+  return botCommandIn(text) || commandIn(text) ? !!(await later.runCommand(destination, text)) : say(destination, text);
 }
 
 /** The files that go with the text. Throws unless all of them can. @param {Destination} destination @returns {import('../logic/files/uploads.js').Upload[]} */

@@ -74,7 +74,7 @@ export class Feed {
   /** Forgets all entries. */
   reset() {
     Object.assign(this, { entries: [], loaded: 'no', failure: undefined, older: true, newer: false, through: 0, isStale: false, isOld: false });
-    this.#request = undefined;
+    this.#request = this.#prefetched = undefined;
   }
 
   /** @returns {Tail | undefined} nothing unless the feed has the newest messages as they are now */
@@ -112,8 +112,9 @@ export class Feed {
   /** Starts again around an index, or at the end, unless the entries include it. @param {number} [index] */
   moveTo(index) {
     if (index ? this.covers(index) : this.loaded === 'yes' && !this.newer) return;
+    const prefetched = this.#prefetched;
     this.reset();
-    this.#around = index;
+    [this.#around, this.#prefetched] = [index, prefetched];
   }
 
   /** Whether an index is within what was fetched. @param {number} index @returns {boolean} */

@@ -7,7 +7,7 @@
  */
 import { within } from '../logic/waits.js';
 import { deleteAllFiles, deleteFiles, isIntact, readFile, writeFile } from './cache.js';
-import { neededAssets } from './language.js';
+import { languageOf, neededAssets } from './language.js';
 import { scope } from './scope.js';
 
 /** @typedef {{version: string, assets: string[]}} Index */
@@ -28,26 +28,34 @@ const PATIENCE = 120_000;
 /** Whether a status only says that no gateway can be reached. 511 comes with the login of a network. @param {Response} response @returns {boolean} */
 export const isOutage = ({ status }) => [404, 408, 429].includes(status) || (status >= 500 && status !== 511);
 
-/** @param {string} html @returns {Promise<Index | undefined>} undefined unless it is a whole index of Papo */
-async function parseIndex(html) {
+/** @param {string} html @returns {Index | undefined} undefined unless it is a whole index of Papo */
+function parseIndex(html) {
   const version = html.match(/<meta name="papo-version" content="([^"]+)"/)?.[1];
   const assets = [...html.matchAll(/href="(assets\/[\w.-]+)"/g)].map(([, path]) => scope + path);
-  return version && assets.length && html.includes('</html>') ? { version, assets: await neededAssets(assets) } : undefined;
+  return version && assets.length && html.includes('</html>') ? { version, assets } : undefined;
 }
 
 /** The kept index, whose assets are still being checked. @returns {Promise<Page | undefined>} */
 export async function readIndex() {
   const [response, outdated] = await Promise.all([readFile(scope), readFile(OUTDATED)]);
-  const index = response && await parseIndex(await response.clone().text());
+  const index = response && parseIndex(await response.clone().text());
   if (!index) return undefined;
   const files = new Map(index.assets.map((url) => [url, readFile(url)]));
   return { ...index, response, files, isOutdated: !!outdated };
 }
 
-/** The page, if all its assets are there. @param {Page | undefined} page @returns {Promise<Page | undefined>} */
+/** The page, if all its assets are there. One language is enough. @param {Page | undefined} page @returns {Promise<Page | undefined>} */
 export async function ifWhole(page) {
-  const assets = await Promise.all(page?.files.values() ?? []);
-  return assets.every(Boolean) ? page : undefined;
+  const missing = page ? await missingFrom(page) : [];
+  const languages = page?.assets.filter(languageOf) ?? [];
+  const lacksTexts = languages.length > 0 && languages.every((url) => missing.includes(url));
+  return missing.every(languageOf) && !lacksTexts ? page : undefined;
+}
+
+/** @param {Page} page @returns {Promise<string[]>} the assets that are not kept */
+async function missingFrom({ assets, files }) {
+  const kept = await Promise.all(assets.map((url) => files.get(url)));
+  return assets.filter((_, n) => !kept[n]);
 }
 
 const readPage = () => readIndex().then(ifWhole);
@@ -105,18 +113,19 @@ async function markOutdated() {
  */
 async function keep(response, index) {
   const kept = await readPage();
-  if (kept?.version === index.version) {
+  const wanted = await neededAssets(index.assets);
+  if (kept?.version === index.version && !(await missingFrom(kept)).some((url) => wanted.includes(url))) {
     // The headers may change without the version.
     await writeFile(scope, response).catch(() => {});
     if (kept.isOutdated) await deleteFiles((url) => url === OUTDATED).catch(() => {});
     return;
   }
-  const assets = await Promise.all(index.assets.map(downloadAsset));
+  const assets = await Promise.all(wanted.map(downloadAsset));
   if (!assets.every((asset) => !!asset)) return markOutdated();
   // A page of the last version may be loading right now.
   const needed = [scope, ...index.assets, ...kept?.assets ?? []];
   try {
-    await Promise.all(assets.map((asset, n) => writeFile(index.assets[n], asset)));
+    await Promise.all(assets.map((asset, n) => writeFile(wanted[n], asset)));
     await writeFile(scope, response);
     // WebKit's cache can drop all entries without an error, until it is deleted.
     if (!(await readFile(scope))) throw new Error('the cache has dropped the index');
@@ -133,7 +142,7 @@ async function keep(response, index) {
  */
 export async function keepAnswer(response) {
   if (isOutage(response)) return undefined;
-  const index = response.status === 200 ? await parseIndex(await response.clone().text()) : undefined;
+  const index = response.status === 200 ? parseIndex(await response.clone().text()) : undefined;
   if (index) await keep(response, index);
   else await markOutdated();
   return index?.version ?? FOREIGN;

@@ -1,4 +1,4 @@
-/** Of the page's languages, the device keeps only the one in use. */
+/** Of the page's languages, the worker downloads only the one in use. */
 import { scope } from './scope.js';
 
 /** The cache in which the page notes its language. */

@@ -80,8 +80,11 @@ async function openPage({ request, resultingClientId }) {
 async function fetchTexts(request, kept) {
   const response = await fetchOr(request, kept, 0).catch(() => undefined);
   if (response && !isOutage(response)) return response;
-  const [, other] = [...(await readIndex())?.files ?? []].find(([url]) => languageOf(url)) ?? [];
-  return (await other) ?? response ?? Response.error();
+  const others = (await readIndex())?.assets.filter(languageOf) ?? [];
+  const substitute = (await Promise.all(others.map(readFile))).find(Boolean);
+  if (!substitute) return response ?? Response.error();
+  // With its own headers, the tab would remember it under this address.
+  return new Response(substitute.body, { headers: { 'content-type': 'text/javascript', 'cache-control': 'no-store' } });
 }
 
 /** @param {any} event @returns {Promise<Response>} */

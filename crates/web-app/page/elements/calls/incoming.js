@@ -1,4 +1,5 @@
 import { button, h, reconcile } from '../../dom.js';
+import { later } from '../../later.js';
 import { labelOf } from '../../logic/store.js';
 import { ringOnce } from '../../notifications.js';
 import { dialogStack } from '../../parts/dialog.js';
@@ -6,7 +7,6 @@ import { topDialog } from '../../parts/notice.js';
 import { t } from '../../settings.js';
 import { avatar } from '../symbol.js';
 import { View } from '../view.js';
-import { joinCall } from './joining.js';
 
 /** The time between two rings, in milliseconds. The `Ringer` would merge faster ones into one. */
 const PERIOD = 3500;
@@ -60,7 +60,7 @@ export class IncomingCalls extends View {
       avatar(people.label(user), people.pictureOf(user)),
       h('div', { class: 'call-lines', role: 'alert' }, h('strong', { class: 'name' }, title), detail && h('span', { class: 'hint name' }, detail)),
       h('div', { class: 'call-controls' },
-        button(t.calls.accept, () => joinCall(client, conversation), 'primary', { name: 'accept' }),
+        button(t.calls.accept, () => later.joinCall(client, conversation), 'primary', { name: 'accept' }),
         button(t.calls.decline, () => calls.leave(call), '', { name: 'decline' })));
   }
 }
