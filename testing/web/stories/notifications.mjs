@@ -77,7 +77,7 @@ test('the subscription follows the switch, the language and the person, and ends
   await state(page, 'subscribed');
 
   await page.click('dialog [data-tab=appearance]');
-  await Promise.all([page.waitForEvent('load'), page.click('dialog input[value=en]')]);
+  await Promise.all([page.waitForEvent('load'), page.selectOption('dialog [name=language]', 'en')]);
   await openSettings(page, 'notifications');
   await state(page, 'subscribed');
   // The push would be silent if the page had rung before it.
