@@ -92,11 +92,11 @@ fn signature(message: &Message<String>) -> Option<Parameters<'_>> {
 
 /// The variables that a text shows or depends on.
 pub fn variables(pattern: &Pattern<String>) -> BTreeSet<&str> {
-    let in_element = |element| match element {
-        &PatternElement::Placeable { ref expression } => in_expression(expression),
-        PatternElement::TextElement { .. } => BTreeSet::new(),
-    };
-    pattern.elements.iter().flat_map(in_element).collect()
+    let expressions = pattern.elements.iter().filter_map(|element| match element {
+        PatternElement::Placeable { expression } => Some(expression),
+        PatternElement::TextElement { .. } => None,
+    });
+    expressions.flat_map(in_expression).collect()
 }
 
 fn in_expression(expression: &Expression<String>) -> BTreeSet<&str> {
