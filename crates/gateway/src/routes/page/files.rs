@@ -170,14 +170,14 @@ mod tests {
 
     #[test]
     fn only_a_client_that_accepts_gzip_gets_it() {
-        let accepts = |codings| super::accepts(&headers(&format!("accept-encoding: {codings}")), "gzip");
+        let gets_gzip = |codings| accepts(&headers(&format!("accept-encoding: {codings}")), "gzip");
         for codings in ["gzip", "br, GZIP ; q=0.5", "*", "*;q=0, gzip", "identity, gzip"] {
-            assert!(accepts(codings), "{codings}");
+            assert!(gets_gzip(codings), "{codings}");
         }
         for codings in ["br", "gzipped", "gzip;q=0", "*, gzip;q=0.0", "gzip;q=0.5, identity", "gzip;q=much"] {
-            assert!(!accepts(codings), "{codings}");
+            assert!(!gets_gzip(codings), "{codings}");
         }
-        assert!(!super::accepts(&HeaderMap::new(), "gzip"));
+        assert!(!accepts(&HeaderMap::new(), "gzip"));
     }
 
     proptest::proptest! {
