@@ -126,7 +126,9 @@ fn every_text_is_used() {
                 && (TABLES.contains(&group) || page.contains(key) || is_sent)
         }
     };
-    let writers = sources(&["mail/src", "push/src", "web-app/build"], "rs");
+    let writers = ["mail/src/words.rs", "push/src/payload.rs", "web-app/build/languages.rs"]
+        .map(|path| fs::read_to_string(Path::new("..").join(path)).unwrap())
+        .concat();
 
     let catalogues = catalogues();
     let Catalogue { for_page, for_run_time, .. } = english(&catalogues);
