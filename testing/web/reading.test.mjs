@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { Store } from '../../crates/web-app/page/logic/store.js';
 import { counted, happened, posted } from './events.mjs';
 import { Session } from './session.mjs';
 import { lookAt, Shelf } from './stand-ins.mjs';
@@ -107,6 +108,19 @@ test('the newest page is asked for beside the counts, shows only after them, and
     await ana.report();
     await page.wait(20);
     assert.deepEqual([page.open('messages').map(({ around }) => around), feed.entries.length], [requests, requests.length ? 0 : 60], `read up to ${upto}`);
+  }
+});
+
+test('the list of joined channels keeps the prefetched page, and a later join, which may leave a gap, does not', async () => {
+  const listing = [{ event: 'joined', channel: 'outro' }, { event: 'caught_up', index: 200 }];
+  for (const [events, requests] of [[listing, 1], [[...listing].reverse(), 2]]) {
+    let asked = 0;
+    const store = new Store({ user: 'ana', ask: async () => ({ index: 200 + asked++, messages: [] }), recount() {}, left() {}, nameOf: String });
+    const { feed } = store.get('#outro');
+    feed.prefetch();
+    for (const event of events) store.apply(event);
+    await feed.open();
+    assert.equal(asked, requests);
   }
 });
 

@@ -71,10 +71,11 @@ export class Feed {
     this.pinned = pinned;
   }
 
-  /** Forgets all entries. */
-  reset() {
+  /** Forgets all entries. @param {{keepsPrefetched?: boolean}} [options] */
+  reset({ keepsPrefetched = false } = {}) {
     Object.assign(this, { entries: [], loaded: 'no', failure: undefined, older: true, newer: false, through: 0, isStale: false, isOld: false });
-    this.#request = this.#prefetched = undefined;
+    this.#request = undefined;
+    if (!keepsPrefetched) this.#prefetched = undefined;
   }
 
   /** @returns {Tail | undefined} nothing unless the feed has the newest messages as they are now */
@@ -112,9 +113,8 @@ export class Feed {
   /** Starts again around an index, or at the end, unless the entries include it. @param {number} [index] */
   moveTo(index) {
     if (index ? this.covers(index) : this.loaded === 'yes' && !this.newer) return;
-    const prefetched = this.#prefetched;
-    this.reset();
-    [this.#around, this.#prefetched] = [index, prefetched];
+    this.reset({ keepsPrefetched: true });
+    this.#around = index;
   }
 
   /** Whether an index is within what was fetched. @param {number} index @returns {boolean} */

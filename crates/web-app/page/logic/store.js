@@ -82,6 +82,8 @@ export class Store {
   /** Whether the user sees the newest message of the shown conversation, so that new messages are no news. */
   attentive = false;
   #told = new Set();
+  /** Before that, `joined` only lists the channels that the user was in already. */
+  #hasCaughtUp = false;
   /** The channels as they were last listed. @type {Conversation[]} */
   #sorted = [];
   /** The newest index since the connection was lost. */
@@ -196,7 +198,7 @@ export class Store {
       case 'joined': {
         const conversation = this.get(`#${event.channel}`);
         // What was fetched before has a gap, and the name may be that of a new channel by now.
-        if (!conversation.joined) this.#forget(Object.assign(conversation, { isPrivate: null }));
+        if (!conversation.joined) this.#forget(Object.assign(conversation, { isPrivate: null }), { keepsPrefetched: !this.#hasCaughtUp });
         Object.assign(conversation, { name: event.channel, joined: true, ending: null });
         this.#told.add(conversation);
         this.#readmit(conversation);
@@ -206,6 +208,7 @@ export class Store {
         this.#leave(this.get(`#${event.channel}`));
         return;
       case 'caught_up':
+        this.#hasCaughtUp = true;
         for (const conversation of this.conversations.values()) {
           // All joined channels were listed since the login. The user has left the others on another device.
           if (conversation.isChannel && conversation.joined && !this.#told.has(conversation)) this.#leave(conversation);
@@ -232,9 +235,9 @@ export class Store {
     }
   }
 
-  /** Forgets a conversation's entries, so that they are fetched again. @param {Conversation} conversation */
-  #forget(conversation) {
-    for (const feed of this.feedsOf(conversation)) feed.reset();
+  /** Forgets a conversation's entries, so that they are fetched again. @param {Conversation} conversation @param {{keepsPrefetched?: boolean}} [options] */
+  #forget(conversation, options) {
+    for (const feed of this.feedsOf(conversation)) feed.reset(options);
   }
 
   /** A page that has missed its user's removal may have been refused until they were let in again. @param {Conversation} conversation */
