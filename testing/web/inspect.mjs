@@ -35,7 +35,7 @@ export function findCutTexts() {
     return runsOut || left < -1 || right > innerWidth + 1 || splitsWord(element);
   };
   const candidates = document.querySelectorAll(':is(a, button, dt, h1, h2, h3, label, legend, p, select, span, summary):not(:is(code, pre, .text) *, [aria-hidden=true], .portrait)');
-  return [...candidates].filter((element) => element.innerText?.trim() && isCut(element)).map(({ innerText }) => innerText.slice(0, 60));
+  return [...candidates].filter((element) => element.innerText?.trim() && isCut(element)).map(({ innerText }) => innerText);
 }
 
 /** Fails if axe finds anything, in light or dark, or if the page is wider than the screen. @param {object} page @param {string} name */

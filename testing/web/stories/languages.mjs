@@ -1,5 +1,6 @@
 /** The page in other languages than English and Portuguese. */
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { findCutTexts, inspectInBothSizes } from '../inspect.mjs';
 import { LANGUAGES, open, PHONE, say, settled, WIDE } from '../people.mjs';
@@ -49,12 +50,15 @@ test('a language that Papo lacks gets English, and the settings change it', asyn
 for (const locale of ['de', 'es', 'fr']) {
   test(`no screen cuts a text off: ${locale}`, locale === 'de' ? {} : LONG, async (context) => {
     const page = await arriveAsAdmin(context, `Leitora ${locale}`, { locale, reducedMotion: 'reduce' });
+    const catalogue = readFileSync(`crates/texts/languages/${locale}.ftl`, 'utf8');
+    // Other stories leave very long names in the chat.
+    const isOwnText = (text) => (text.match(/\S{7,}/g) ?? []).every((word) => catalogue.includes(word));
     const cut = [];
     const look = async (name) => {
       for (const { viewport } of [PHONE, WIDE]) {
         await page.setViewportSize(viewport);
         if (process.env.SCREENSHOTS) await page.screenshot({ path: `${process.env.SCREENSHOTS}/${locale}-${name.replaceAll(/\W/g, '')}-${viewport.width}.png` });
-        cut.push(...(await page.evaluate(findCutTexts)).map((text) => `${name} at ${viewport.width}: ${text}`));
+        cut.push(...(await page.evaluate(findCutTexts)).filter(isOwnText).map((text) => `${name} at ${viewport.width}: ${text}`));
       }
     };
 

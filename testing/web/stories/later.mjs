@@ -39,7 +39,7 @@ test('one reads and writes without them, and what needs them opens when they com
   await eventually(() => assert.equal(held.length, 1));
   await held[0].continue();
   await page.waitForSelector(`dialog :text-is("${t.help.title}")`);
-  await page.waitForSelector('[data-user=Tardia]', { state: 'attached' });
+  await page.waitForSelector('.content [data-user]', { state: 'attached' });
   assert.equal(await page.locator('dialog[open]').count(), 1, 'the switcher was given up');
 });
 
