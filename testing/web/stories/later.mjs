@@ -73,7 +73,7 @@ test('a page that stays open still opens each screen after an upgrade has taken 
 
 test('after a first visit, each screen opens without a network', async (context) => {
   const page = await arriveAsAdmin(context, 'Remota');
-  await meet('sem rede', page);
+  await meet('longe da rede', page);
   await say(page, 'guardada');
   await settled(page, 'guardada');
   await eventually(async () => assert.ok(await page.evaluate(async () => !!(navigator.serviceWorker.controller && await caches.match('./')))));
@@ -83,11 +83,11 @@ test('after a first visit, each screen opens without a network', async (context)
   // The copy of the messages is saved a moment after they show.
   await eventually(async () => {
     await page.context().setOffline(false);
-    await page.goto(`${address}/#/c/sem%20rede`);
+    await page.goto(`${address}/#/c/longe%20da%20rede`);
     await settled(page, 'guardada');
     await page.goto('about:blank');
     await page.context().setOffline(true);
-    await page.goto(`${address}/#/c/sem%20rede`);
+    await page.goto(`${address}/#/c/longe%20da%20rede`);
     await page.waitForSelector('article:has-text("guardada")', { timeout: 5000 });
   });
   const seen = [];
