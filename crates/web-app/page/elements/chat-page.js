@@ -26,6 +26,8 @@ import { View } from './view.js';
 /** How long the screen stays while a link to a message is looked up, in milliseconds. A later answer must not interrupt the user. */
 const LINK_PATIENCE = 3000;
 
+const drawLoading = () => h('p', { class: 'welcome', role: 'status' }, t.loading);
+
 /** The page of a logged-in user: the list of conversations, and next to it what the address selects. Phones show one of the two. */
 export class ChatPage extends View {
   /** Who may register: everybody (`open`), or people with an invitation. */
@@ -52,7 +54,7 @@ export class ChatPage extends View {
   /** The channels that were shown while the user was in them. @type {Set<string>} */
   #visited = new Set();
   /** Stands for a screen that has not arrived. */
-  #placeholder = h('p', { class: 'welcome', role: 'status' }, t.loading);
+  #placeholder = drawLoading();
   #hasFirstScreen = false;
 
   build() {
@@ -172,7 +174,7 @@ export class ChatPage extends View {
   }
 
   #showLoading() {
-    this.content?.replaceChildren(h('p', { class: 'welcome', role: 'status' }, t.loading));
+    this.content?.replaceChildren(drawLoading());
   }
 
   /** Takes a newcomer to the oldest default channel, and a guest to any of theirs, as soon as the channels are known. */

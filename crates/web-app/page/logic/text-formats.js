@@ -13,6 +13,7 @@ function lazily(make) {
 export function textFormats(locale) {
   const numbers = lazily(() => new Intl.NumberFormat(locale));
   const plurals = lazily(() => new Intl.PluralRules(locale));
+  const plainLists = lazily(() => new Intl.ListFormat(locale));
 
   /** @param {unknown} value @returns {string} */
   function show(value) {
@@ -29,7 +30,11 @@ export function textFormats(locale) {
       return selector === key || (typeof selector === 'number' && typeof key === 'string' && plurals().select(selector) === key);
     },
     IF: (/** @type {unknown[]} */ [value]) => ((Array.isArray(value) ? value.length : value) ? 'yes' : 'no'),
-    LIST: (/** @type {unknown[]} */ items, /** @type {Intl.ListFormatOptions} */ options) => new Intl.ListFormat(locale, options).format(items.flat().map(show)),
+    /** @param {unknown[]} items @param {Intl.ListFormatOptions} options @returns {string} */
+    LIST(items, options) {
+      const lists = Object.keys(options).length ? new Intl.ListFormat(locale, options) : plainLists();
+      return lists.format(items.flat().map(show));
+    },
     SIZE: (/** @type {number[]} */ [bytes = 0]) => sizeText(bytes, locale),
   };
 }
