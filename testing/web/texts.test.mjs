@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { test } from 'node:test';
 import { briefOf } from '../../crates/web-app/page/logic/health-brief.js';
 import { chooseLanguage } from '../../crates/web-app/page/logic/language-choice.js';
+import { textsOf } from '../../crates/web-app/page/logic/texts.js';
 import { en, LANGUAGES, pt, readLanguages } from './texts.mjs';
 
 const { de, es, fr } = LANGUAGES;
@@ -48,6 +49,12 @@ test('numbers, sizes and lists follow the language', () => {
   assert.deepEqual(all.map((t) => /Ana.*Caio/.exec(t.team.joined(['Ana', 'Bia', 'Caio']))[0]),
     ['Ana, Bia, and Caio', 'Ana, Bia e Caio', 'Ana, Bia und Caio', 'Ana, Bia y Caio', 'Ana, Bia et Caio']);
   assert.equal(en.team.joined(en.fewNames([...'abcdef'])), 'a, b, c, d, and 2 others joined');
+});
+
+test('numbers follow the reader’s region too', () => {
+  const catalogue = { language: 'es', build: (own) => ({ number: own.show(12_345.5), size: own.SIZE([1536]) }) };
+  assert.deepEqual(['es-ES', 'es-MX'].map((locale) => textsOf(catalogue, locale)).map(({ number, size }) => [number, size]),
+    [['12.345,5', '1,5\u00a0KiB'], ['12,345.5', '1.5\u00a0KiB']]);
 });
 
 /** Each text that is a function, with its id. */

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { pick } from '../attaching.mjs';
 import { eventually, go, LANGUAGES, say, settled } from '../people.mjs';
-import { address, arrive, arriveAsAdmin, gone, meet } from '../stage.mjs';
+import { act, address, arrive, arriveAsAdmin, gone, meet, message } from '../stage.mjs';
 import { tour } from '../tour.mjs';
 
 const t = LANGUAGES['pt-BR'];
@@ -24,6 +24,10 @@ test('one reads and writes without them, and what needs them opens when they com
   await settled(page, 'antes');
   await say(page, 'durante');
   await settled(page, 'durante');
+  await act(page, message('durante'), 'edit');
+  await page.fill('.editor textarea', 'durante, corrigida');
+  await page.keyboard.press('Enter');
+  await page.waitForSelector(message('corrigida'));
   await go(page, '#/pessoas');
   await page.waitForSelector(`.content > :text-is("${t.loading}")`);
   await go(page, '#/c/sem%20pressa');
@@ -77,6 +81,8 @@ test('after a first visit, each screen opens without a network', async (context)
   await say(page, 'guardada');
   await settled(page, 'guardada');
   await eventually(async () => assert.ok(await page.evaluate(async () => !!(navigator.serviceWorker.controller && await caches.match('./')))));
+  // Playwright's offline mode need not stop the worker's own requests.
+  assert.ok(await page.evaluate(async () => !!(await caches.match(document.querySelector('link[rel=papo-later]').href))));
   const debug = await page.context().newCDPSession(page);
   await debug.send('Network.clearBrowserCache');
 

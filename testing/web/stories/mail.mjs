@@ -191,4 +191,18 @@ test('with a mail server', async (context) => {
     await page.goto(link);
     await page.waitForSelector('form:has([name=account]) h1:text("não vale mais")');
   });
+
+  await context.test('a forgotten password is asked for in English if a gateway of the last release refuses the language', async (context) => {
+    const page = await visit(context, PAGE, { locale: 'de', serviceWorkers: 'block' });
+    const languages = [];
+    await page.route('**/forgot_password', (route) => {
+      languages.push(route.request().postDataJSON().language);
+      return languages.at(-1) === 'de' ? route.fulfill({ status: 400, json: { reason: 'bad_request' } }) : route.continue();
+    });
+    await page.click('[name=forgotten]');
+    await page.fill('[name=account]', 'niemand');
+    await page.click('[type=submit]');
+    await page.waitForSelector('.mail-result:not(:empty)');
+    assert.deepEqual(languages, ['de', 'en']);
+  });
 });

@@ -34,7 +34,7 @@ function pauseText(seconds) {
 /** What a list says about a hook's settings. @param {Client} client @param {Token} hook @returns {string[]} */
 export function settingsSummary(client, { settings }) {
   const { notify = [], expect_every } = settings ?? {};
-  const names = new Intl.ListFormat(t.locale).format(notify.map((name) => labelOf(client, name)));
+  const names = t.list(notify.map((name) => labelOf(client, name)));
   return [names && texts.notifies(names), expect_every ? texts.expects(pauseText(expect_every)) : ''].filter(Boolean);
 }
 

@@ -25,9 +25,9 @@ function errorText({ names, errors, rateLimited, badRequest }, { reason = 'other
   return textFor(errors, reason) ?? (description || message || errors.other);
 }
 
-/** @param {Catalogue} catalogue @param {string} [locale] of numbers, dates and times */
+/** @param {Catalogue} catalogue @param {string} [locale] the language in the reader's region, for numbers, lists, dates and times */
 export function textsOf({ language, build }, locale = language) {
-  const formats = textFormats(language);
+  const formats = textFormats(locale);
   const texts = build(formats, textFormats('en'));
   return {
     ...texts,

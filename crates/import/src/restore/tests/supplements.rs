@@ -180,6 +180,21 @@ fn a_backup_has_no_supplement_before_the_upgrade_is_finished() {
 }
 
 #[test]
+fn the_language_of_mails_is_restored_and_ends_with_its_account() {
+    let mut chat = team();
+    chat.must("bia", "mail_choices", json!({"language": "de"}));
+    let language = |chat: &mut MemoryChat| {
+        chat.ask("bia", "own_mail", json!({})).expect("anybody may ask")["language"].take()
+    };
+    for mut restored in restored_twice(&mut chat) {
+        assert_eq!(language(&mut restored), "de");
+        restored.must("ana", "forget", json!({"user": "bia"}));
+        restored.must("bia", "login", json!({"hash": "$argon2id$"}));
+        assert!(language(&mut restored).is_null());
+    }
+}
+
+#[test]
 fn a_restored_hook_goes_on_with_its_keys_and_settings() {
     use papo_protocol::operation::{ReportFields, Wording};
     use papo_protocol::{ReportedState, Severity};

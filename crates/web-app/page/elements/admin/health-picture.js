@@ -1,6 +1,5 @@
 /** The picture of the servidores: the coordinator, and a link from it to each of the others. */
 import { h, icon } from '../../dom.js';
-import { sizeText } from '../../logic/files/display.js';
 import { t } from '../../settings.js';
 import { durationText, secondText, offsetText, signedOffsetText } from './health-words.js';
 
@@ -97,7 +96,7 @@ function facts(report, { name, applied, behind, clock_offset_ns, clock_bound_ns,
   return h('dl', { class: 'health-facts' },
     name === report.coordinator ? fact(texts.log, texts.entries(applied)) : fact(texts.lag, lag),
     fact(texts.clock, signedOffsetText(clock_offset_ns), `±\u00a0${offsetText(clock_bound_ns)}`),
-    fact(texts.disk, texts.used(sizeText(disk_bytes, t.locale)), texts.free(sizeText(disk_free_bytes, t.locale))));
+    fact(texts.disk, texts.used(t.files.size(disk_bytes)), texts.free(t.files.size(disk_free_bytes))));
 }
 
 /** @param {string} name @param {string} value @param {string} [note] */

@@ -95,7 +95,7 @@ function summarize({ commands, settings }) {
   if (shortcuts.length) parts.push(texts.shortcuts(shortcuts.length));
   if (home) parts.push(texts.home);
   if (assistant) parts.push(texts.assistant);
-  return new Intl.ListFormat(t.locale).format(parts);
+  return t.list(parts);
 }
 
 /** One line for each kind. A newer gateway may know more kinds. @param {Manifest['lacks']} lacks @returns {HTMLElement[]} */
