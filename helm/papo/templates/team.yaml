@@ -24,7 +24,7 @@
 {{- /* Takes a dict of root, name, flags and secrets. */ -}}
 {{- define "papo.team.job" -}}
 name: {{ .name }}
-seconds: {{ .root.Values.teamApply.timeoutSeconds }}
+seconds: {{ add .root.Values.teamApply.timeoutSeconds (include "papo.restoreSeconds" .root) }}
 hook:
   helm.sh/hook: post-install,post-upgrade
   # After the upgrade is finished, because the file needs the new cluster version.

@@ -64,9 +64,15 @@ own:
   {{- end }}
 {{- end -}}
 
+{{- /* The further seconds for the Jobs that follow an install, and must outlast its restore. */ -}}
+{{- define "papo.restoreSeconds" -}}
+{{- and .Values.restore.enabled .Release.IsInstall | ternary 86400 0 -}}
+{{- end -}}
+
 {{- define "papo.upgrade.finish" -}}
+{{- $seconds := add .Values.upgrade.timeoutSeconds (include "papo.restoreSeconds" .) -}}
 name: {{ include "papo.fullname" . }}-upgrade-finish
-seconds: {{ .Values.upgrade.timeoutSeconds }}
+seconds: {{ $seconds }}
 hook:
   # An install may find the disks of an older release.
   helm.sh/hook: post-install,post-upgrade
@@ -75,7 +81,7 @@ own:
   # Without --wait, Helm starts it before any servidor has an address, and papo gives up at once on an unknown name.
   args:
     - -c
-    - 'until getent hosts "${PAPO_FROM%:*}" >/dev/null; do sleep 1; done; exec papo upgrade finish --timeout={{ .Values.upgrade.timeoutSeconds }}s'
+    - 'until getent hosts "${PAPO_FROM%:*}" >/dev/null; do sleep 1; done; exec papo upgrade finish --timeout={{ $seconds }}s'
 {{- end -}}
 
 {{- if include "papo.runsHooks" . }}

@@ -5,7 +5,7 @@ import pathlib
 import tempfile
 import unittest
 
-from chart import KNOWS_KINDS, Refused, container, environment, labels, parse, render, rendered, run
+from chart import ARCHIVE, KNOWS_KINDS, SYNC, Refused, container, environment, labels, parse, render, rendered, run
 
 TEAM = {
     "name": 2027,
@@ -47,6 +47,13 @@ class Team(unittest.TestCase):
         objects = render({"team": TEAM})
         self.assertEqual(parse(file_of(objects)), [TEAM])
         self.assertEqual(tokens(objects), {"/secrets/tokens": "tokens", "/secrets/alerts.v2": "alerts.v2"})
+
+    def test_the_jobs_of_an_install_outlast_its_restore(self):
+        for restores, more, seconds in (("true", SYNC, 86_640), ("true", KNOWS_KINDS, 240), ("false", SYNC, 240)):
+            objects = render(ARCHIVE, f"restore.enabled={restores},team.name=Acme,upgrade.finish=true", more=more)
+            team, finish = (objects.one("Job", name)["spec"] for name in ("papo-team", "papo-upgrade-finish"))
+            self.assertEqual([job["activeDeadlineSeconds"] for job in (team, finish)], [seconds + 60] * 2)
+            self.assertIn(f"--timeout={seconds}s", container(finish["template"])["args"][1])
 
     def test_a_text_is_passed_verbatim(self):
         text = '\n  # Ação 🔥 \\ \t\n---\nname: "{{ .Release.Name }} $(HOME)"\r\n\nwebhooks:\n  a: {token: {secret: 12}}'
