@@ -36,7 +36,7 @@ const FROM_DISK: &str = "If the chat does not start";
 /// to a person, a channel and a period.
 ///
 /// They leave out what was deleted or has expired, earlier texts, scheduled messages, commands, what bots show to one person, joins and
-/// other events, previews, buttons, handles, statuses, settings, and what people have read or saved. Changes during the export may be
+/// other events, buttons, handles, statuses, settings, and what people have read or saved. Changes during the export may be
 /// missing. Links to messages still lead to this chat. Each such export is noted in the audit trail first, so it is refused while the
 /// chat cannot write. With --from-disk it works even then, and is not audited.
 ///

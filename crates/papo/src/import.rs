@@ -34,10 +34,10 @@ Examples:
 /// People get the account that has their e-mail address. If that is deactivated, or the match is in doubt, they get a new, deactivated
 /// one. Guests stay guests, and somebody who was in no team becomes one, unless they administered Mattermost. A channel is merged with
 /// one of its name if both are public, and neither has guests or is archived; otherwise it gets a name such as `staff-2`. Slack's
-/// general channel, or the Town Square of a team that everybody was in, becomes a default channel. Passwords, preferences, user groups
-/// and notices such as joins are left out. A file that cannot be fetched leaves its name in the message. People of another organisation
-/// become deactivated guests. Links to Slack's imported messages and public channels lead to their copies, but links to files, private
-/// channels and Mattermost's posts stay as they are.
+/// general channel, or the Town Square of a team that everybody was in, becomes a default channel. Slack's user groups become handles.
+/// Passwords, preferences, Mattermost's groups and notices such as joins are left out. A file that cannot be fetched leaves its name in
+/// the message. People of another organisation become deactivated guests. Links to Slack's imported messages and public channels lead to
+/// their copies, but links to files, private channels and Mattermost's posts stay as they are.
 ///
 /// A newer export also ends the memberships of private channels that have ended there. It deactivates people, or makes them guests,
 /// only if they have not logged in here. To recognise what was deleted here, the chat keeps hashes of the old ids, against which
