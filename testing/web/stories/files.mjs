@@ -206,7 +206,7 @@ test('files: a profile picture is set, replaced and removed for everybody', asyn
 });
 
 test('files: on the Home Screen of iOS a download goes to the share sheet', async (context) => {
-  const page = await arrive(context, 'Iolanda', { ...PHONE, ...EN });
+  const page = await arrive(context, 'Isaltina', { ...PHONE, ...EN });
   await meet('share-sheet', page);
   await page.waitForSelector(CLIP);
   const picture = png(600, 400);

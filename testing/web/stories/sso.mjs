@@ -391,15 +391,15 @@ describe('single sign-on', () => {
 
   test('the groups of each login fill a channel and its claims a profile, and a missing or cut claim changes nothing', async (context) => {
     const owner = await Account.register('Plantonista');
-    await owner.ask('channel', { channel: 'sobreaviso', private: true });
-    await owner.ask('tie', { channel: 'sobreaviso', source: 'sso', group: 'sre' });
+    await owner.ask('channel', { channel: 'rodízio-sre', private: true });
+    await owner.ask('tie', { channel: 'rodízio-sre', source: 'sso', group: 'sre' });
     await returnAt(context, 'filling', { GROUP: '*' });
     const isMemberWith = async ({ token }) => {
       accounts.rota = { token: { ...token, preferred_username: 'rota.sso' }, userinfo: { title: 'Engineer', department: 'Platform' } };
       assert.equal((await tryLogin('rota')).user, 'rota.sso');
       // A write lets the owner's next read see the login.
-      await owner.ask('publish', { channel: 'sobreaviso', message: 'Quem está aqui?' });
-      return (await owner.ask('about', { channel: 'sobreaviso' })).users.includes('rota.sso');
+      await owner.ask('publish', { channel: 'rodízio-sre', message: 'Quem está aqui?' });
+      return (await owner.ask('about', { channel: 'rodízio-sre' })).users.includes('rota.sso');
     };
     assert.equal(await isMemberWith({ token: { groups: ['chat'] } }), false);
     for (const claims of [{ token: { groups: ['chat', 'sre'] } }, { token: {} }, OVERAGE]) assert.equal(await isMemberWith(claims), true);

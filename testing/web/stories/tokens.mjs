@@ -87,7 +87,7 @@ test('an administrator makes tokens and a bot, whose commands work until they ar
 });
 
 test('a channel’s owner makes a hook, whose alerts are marked and have a title, a colour and a link', async (context) => {
-  const [owner, member] = [await arrive(context, 'Ubirajara', { locale: 'en' }), await arrive(context, 'Uiara', PHONE)];
+  const [owner, member] = [await arrive(context, 'Ubaldino', { locale: 'en' }), await arrive(context, 'Uiara', PHONE)];
   await meet('sirenes', owner, member);
   await openDetails(owner, 'settings');
   const { secret, command } = await create(owner, '[data-creates=hook]', 'Alarmes');

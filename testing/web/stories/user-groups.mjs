@@ -12,14 +12,14 @@ const previewed = (page) => page.$$eval('.tie-preview [data-user]', (all) => all
 
 test('a user group is tied to a private channel, brings its people, and takes them away again', async (context) => {
   const admin = await Account.registerWith({ user: 'Síndica', invitation: inviteAdmin() });
-  const [lead] = await Promise.all(['Faroleira', 'Timoneiro', 'Novato', 'Hóspede'].map((user) => Account.register(user)));
+  const [lead] = await Promise.all(['Vigilante', 'Timoneiro', 'Novato', 'Hóspede'].map((user) => Account.register(user)));
   const member = await arrive(context, 'Gaivota', PHONE);
   const [channel, group] = ['farol', `scim-${randomBytes(16).toString('hex')}`];
   await lead.ask('channel', { channel, private: true });
   await lead.ask('invite', { channel, user: 'Hóspede' });
   await admin.ask('guest', { user: 'Hóspede' });
   await admin.ask('user_group', { id: group, name: 'Plantão noturno' });
-  for (const user of ['Faroleira', 'Timoneiro', 'Gaivota']) await admin.ask('group_member', { group, user });
+  for (const user of ['Vigilante', 'Timoneiro', 'Gaivota']) await admin.ask('group_member', { group, user });
 
   const owner = await comeBack(context, lead.user, { locale: 'en' });
   await join(owner, channel);
@@ -44,7 +44,7 @@ test('a user group is tied to a private channel, brings its people, and takes th
   await go(member, '#/');
   await member.tap(`papo-sidebar a[title=${channel}]`);
   await member.waitForSelector(message('Before the tie'));
-  await member.waitForSelector('.event:text-is("Faroleira vinculou o grupo de usuários “Plantão noturno” ao canal")');
+  await member.waitForSelector('.event:text-is("Vigilante vinculou o grupo de usuários “Plantão noturno” ao canal")');
   await openDetails(member, 'members');
   await member.waitForSelector('papo-ties [data-group="Plantão noturno"]');
   assert.equal(await member.$('papo-ties button'), null);
@@ -68,7 +68,7 @@ test('a user group is tied to a private channel, brings its people, and takes th
   await gone(owner, 'papo-members :is([data-group], [data-user=Gaivota])');
   await gone(guest, 'papo-members [data-user=Novato]');
   await gone(member, `papo-sidebar a[title=${channel}]`);
-  await owner.waitForSelector('.event:text-is("Faroleira untied the user group “Plantão noturno” from the channel")');
+  await owner.waitForSelector('.event:text-is("Vigilante untied the user group “Plantão noturno” from the channel")');
 
   await owner.click('[name=tie]');
   await owner.fill('.picker input', 'keepers');
