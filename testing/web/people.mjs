@@ -63,8 +63,10 @@ export async function open(browser, address, options) {
   const context = await browser.newContext({ locale: 'pt-BR', ...WIDE, ...options });
   if (LONG_TEXTS) await context.addInitScript(lengthenTexts);
   const page = await context.newPage();
-  page.on('pageerror', (error) => assert.fail(error));
-  tapSingly(page);
+  // Only Firefox counts a refused WebSocket as an error, and the page opens one before it knows of a session.
+  page.on('pageerror', (error) => /^Firefox can’t establish a connection to the server at ws:/.test(error.message) || assert.fail(error));
+  // WebKit's driver has no fingers.
+  if (page.tap) tapSingly(page);
   await page.goto(address);
   return page;
 }
