@@ -57,7 +57,7 @@ async function illustrateGuide(page) {
   await page.mouse.move(0, 0);
   await save(page, 'activity');
 
-  await page.setViewportSize({ width: 960, height: 600 });
+  await page.setViewportSize({ width: 960, height: 660 });
   await join(page, HERE);
   await act(page, message('only need'), 'more');
   await page.waitForSelector('.popup [data-action=pin]');
