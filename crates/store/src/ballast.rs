@@ -36,7 +36,7 @@ impl Ballast {
         Self { dir: dir.to_owned(), is_needed: Arc::default() }
     }
 
-    /// Says whether the chat depends on this disk. While the other servidores have room, it is better to stall and keep the ballast.
+    /// Says whether the chat depends on this disk. While the other servidores have room, only work that frees room gets the ballast.
     pub fn set_needed(&self, is_needed: bool) {
         self.is_needed.store(is_needed, Relaxed);
     }
@@ -73,12 +73,8 @@ impl Ballast {
         self.path().metadata().map_or(0, |file| file.len().min(file.blocks() * 512))
     }
 
-    /// Frees some room if the chat needs that. Returns whether it has.
+    /// Frees some room. Returns whether it has.
     pub(crate) fn give_way(&self) -> bool {
-        self.is_needed() && self.give_way_anyway()
-    }
-
-    pub(crate) fn give_way_anyway(&self) -> bool {
         self.shrink(FOR_STARTS)
     }
 

@@ -111,7 +111,7 @@ impl StoreThreads {
                     _ => {}
                 }
                 match self.erase(connection, part) {
-                    Err(error) if error.is_full() && self.dir.ballast.give_way_anyway() => {}
+                    Err(error) if error.is_full() && self.dir.ballast.give_way() => {}
                     erased => break chunks.extend(erased?),
                 }
             }

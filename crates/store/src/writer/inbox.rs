@@ -74,6 +74,11 @@ impl Inbox {
         !self.closed
     }
 
+    /// Whether erasures wait for a later batch.
+    pub(super) fn has_erasures(&self) -> bool {
+        self.waiting.erases()
+    }
+
     /// Waits for one job. Returns false if none came in time, or none will ever come.
     fn receive(&mut self, limit: Duration) -> bool {
         match self.jobs.recv_timeout(limit) {

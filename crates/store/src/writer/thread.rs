@@ -25,6 +25,8 @@ use crate::sqlite;
 
 /// How long to wait for space before trying again.
 const ROOM_CHECK: Duration = Duration::from_millis(200);
+/// Without any pause, a closed queue would go unnoticed.
+const LEAST_PAUSE: Duration = Duration::from_millis(1);
 
 /// The thread's state.
 pub(crate) struct WriterThread {
@@ -205,14 +207,13 @@ impl WriterThread {
                     return Ok(());
                 }
                 Err(error) if error.is_full() => {
-                    if self.make_room(&mut has_emptied_wal)? {
-                        continue;
+                    // Erasures lead to more room than they take, and would wait behind this batch for ever.
+                    let may_spend = self.dir.ballast.is_needed() || taken.erases() || inbox.has_erasures();
+                    if !may_spend || !self.make_room(&mut has_emptied_wal)? {
+                        self.stall(&mut stalled, &error);
+                        self.wait_for_room(inbox)?;
                     }
-                    self.stall(&mut stalled, &error);
-                    if inbox.pause(ROOM_CHECK) {
-                        continue;
-                    }
-                    return Err(End);
+                    continue;
                 }
                 Err(error) => return Err(self.fail(error)),
             };
@@ -233,11 +234,16 @@ impl WriterThread {
         Err(End)
     }
 
-    /// Gives up room that this servidor holds, if the chat depends on its disk. Returns whether another attempt is worthwhile at once.
+    /// Frees the room of erased texts meanwhile. That needs no turn, because no write waits for a servidor that has stalled.
+    fn wait_for_room(&mut self, inbox: &mut Inbox) -> Result<(), End> {
+        self.rewriter.begin_turn(Instant::now() + ROOM_CHECK);
+        self.rewrite()?;
+        let pause = self.rewriter.patience().map_or(ROOM_CHECK, |step| step.clamp(LEAST_PAUSE, ROOM_CHECK));
+        if inbox.pause(pause) { Ok(()) } else { Err(End) }
+    }
+
+    /// Gives up room that this servidor holds. Returns whether another attempt is worthwhile at once.
     fn make_room(&mut self, has_emptied_wal: &mut bool) -> Result<bool, End> {
-        if !self.dir.ballast.is_needed() {
-            return Ok(false);
-        }
         let log = self.log.get();
         let emptied = log.checkpoints.give_room_back_with(&log.connection, &self.dir.ballast);
         emptied.map_err(|error| self.fail(error))?;

@@ -161,6 +161,46 @@ fn the_ballast_lets_the_database_grow_before_erasures_fill_the_wal() {
     assert!(disk_usage(disk.path()).unwrap().ballast >= 1 << 19);
 }
 
+/// A store with 500 long texts and a ballast, which the chat does not need.
+fn open_with_long_texts(disk: &Disk) -> Started {
+    let started = open(disk.path());
+    let ballast = started.running.ballast();
+    ballast.create().and_then(|()| ballast.refill()).unwrap();
+    (0..50).for_each(|batch| started.store(big(10 * batch)));
+    started
+}
+
+fn erase_long_texts(started: &Started) -> u64 {
+    (1..=500).map(|index| started.submit(DiskWrite::Erase(ErasableData::Text(index)))).max().unwrap()
+}
+
+/// Fills the disk, and appends until the store stalls. Returns the id of the write that waits.
+fn stall(disk: &Disk, started: &Started) -> u64 {
+    disk.fill();
+    let mut ids = (50..).map(|batch| started.submit(big(10 * batch)));
+    ids.find(|_| matches!(started.event(), StoreEvent::Stalled { .. })).unwrap()
+}
+
+#[test]
+fn the_ballast_goes_to_erasures_behind_a_stalled_write_although_other_disks_have_room() {
+    let disk = Disk::mount("16m");
+    let started = open_with_long_texts(&disk);
+    stall(&disk, &started);
+    let last = erase_long_texts(&started);
+    assert_eq!(started.event(), StoreEvent::Recovered);
+    started.wait_durable(last);
+}
+
+#[test]
+fn a_full_disk_frees_the_room_of_erased_texts_while_a_write_is_stalled() {
+    let disk = Disk::mount("16m");
+    let started = open_with_long_texts(&disk);
+    started.wait_durable(erase_long_texts(&started));
+    let waiting = stall(&disk, &started);
+    assert_eq!(started.event(), StoreEvent::Recovered);
+    started.wait_durable(waiting);
+}
+
 #[test]
 fn a_full_disk_can_replace_an_entry_that_follows_long_texts() {
     let disk = Disk::mount("16m");
