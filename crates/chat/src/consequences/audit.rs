@@ -24,8 +24,10 @@ impl Act {
 
     pub(crate) fn index(mut self, rows: &mut dyn RowsMut, at: Index) {
         if let Some((message, thread)) = self.deleted {
-            let list = thread.map_or(List::Timeline(Timeline::Channel(self.channel)), List::Thread);
-            match rows.get(list, message).map(RowKind::of) {
+            let timeline = Timeline::Channel(self.channel);
+            // A restore brings a message as expired at once, before what was done to it.
+            let lists = [List::Expired(timeline), thread.map_or(List::Timeline(timeline), List::Thread)];
+            match lists.into_iter().find_map(|list| rows.get(list, message)).map(RowKind::of) {
                 Some(RowKind::Message { author, .. }) if author != self.user => self.user = author,
                 _ => return,
             }

@@ -93,8 +93,8 @@ pub enum List {
     Uploads(Index),
     /// The messages whose files, or the texts of those, have changed after they were sent, each with the last entry that did so.
     FileChanges,
-    /// The records that retention has taken out of a timeline, each with the [`RowKind`] that it had. So pages need not
-    /// skip them, and `history` still has them.
+    /// The records that retention has taken out of a timeline, each with the [`RowKind`] that it had there or in its thread. So pages
+    /// need not skip them, and `history` still has them.
     Expired(Timeline),
     /// Where each run of messages begins that cannot be unread, such as imported ones. Counting skips such a run.
     Backfills(Timeline),

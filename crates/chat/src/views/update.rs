@@ -259,13 +259,15 @@ impl Conversation<'_> {
             Change::Edited { message, .. }
             | Change::Mentioned { message, .. }
             | Change::Recolored { message, .. }
-            | Change::Deleted { message, .. }
             | Change::Reacted { message, .. }
             | Change::Preview { message }
             | Change::ThreadTitle { message }
             | Change::Controls { message }
             | Change::Pinned { message, .. }
                 if self.has_expired(message) => {}
+            Change::Deleted { message, .. } if self.has_expired(message) => {
+                self.rows.put(List::Expired(self.timeline), Row::new(message, RowKind::Hidden.value()));
+            }
             Change::Posted {
                 author,
                 time,
@@ -391,7 +393,8 @@ impl Conversation<'_> {
         if self.has_expired(entry) {
             return;
         }
-        let kind = self.kind_of(entry).unwrap_or(RowKind::Hidden);
+        let list = thread.map_or(List::Timeline(self.timeline), List::Thread);
+        let kind = self.rows.get(list, entry).map_or(RowKind::Hidden, RowKind::of);
         self.unlist_for_author(entry, thread);
         self.rows.put(List::Expired(self.timeline), Row::new(entry, kind.value()));
         self.rows.remove(List::Timeline(self.timeline), entry..=entry);

@@ -5,6 +5,7 @@ use std::time::Duration;
 use papo_chat::preferences;
 use papo_protocol::RegistrationRule;
 use papo_protocol::log::MessageExtras;
+use papo_protocol::operation::DeleteMessage;
 
 use super::operator::operate;
 use super::*;
@@ -92,6 +93,36 @@ fn the_audit_trail_outlasts_restores_and_hides_what_it_hid() {
     assert!(before[0].len() >= 12 && before[1].len() < before[0].len(), "{before:?}");
     for mut restored in restored_twice(&mut chat) {
         assert_eq!(["", "ana"].map(|reader| trail(&mut restored, reader)), before);
+    }
+}
+
+#[test]
+fn the_trail_keeps_what_was_done_to_messages_that_have_expired_since() {
+    let mut chat = team();
+    let root = chat.must("caio", "publish", json!({"channel": "geral", "message": "raiz"}));
+    for thread in [None, Some(root)] {
+        for remover in ["ana", "caio"] {
+            let file = chat.upload("caio", "ata", b"ata", true).expect("it is stored");
+            let message = json!({"channel": "geral", "message": "oi", "files": [file], "reply_to": thread});
+            let target = chat.must("caio", "publish", message);
+            chat.must(remover, "detach", json!({"target": target, "file": file}));
+            chat.must(remover, "delete", json!({"target": target}));
+        }
+    }
+    // Two who delete at the same time may both be authorized.
+    let deletion = chat.authorize("ana", DeleteMessage::new(root).into()).expect("she administers");
+    for _ in 0..2 {
+        chat.append(Some(&samples::name("ana")), true, None, deletion.clone()).expect("it is accepted");
+    }
+    chat.must("ana", "retention", json!({"days": 1}));
+    chat.time = chat.time.plus(Duration::from_hours(48));
+    chat.expire();
+
+    let before = trail(&mut chat, "");
+    let count = |action: &str| before.iter().filter(|event| event["action"] == action).count();
+    assert_eq!((count("delete_message"), count("delete_file")), (3, 2));
+    for mut restored in restored_twice(&mut chat) {
+        assert_eq!(trail(&mut restored, ""), before);
     }
 }
 
