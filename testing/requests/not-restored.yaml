@@ -25,6 +25,8 @@
 - audit_trail.email
 - named_invitations
 - mail_status
+- invitations.reserved
+- invitations.obstacle
 # It counts a restored invitation for every administrator, and no replaced password. `own_mail` and `people` show what is suspended.
 - review
 # A place in the log, and 30 days without single sign-on, which count from the restore.
@@ -32,6 +34,8 @@
 - read_tokens.paused
 # A backup lacks the refused requests by which a name may have entered the log.
 - describe.created
+# Nor does it say which text a message has continued, once that message is gone.
+- history.continues
 # Everybody logs in again.
 - devices
 # Scheduled messages return to their authors.

@@ -105,6 +105,12 @@ impl ChatState {
             let channel = logged.channel.as_ref().map(|channel| channel.id(index));
             exported.replaced = !self.retention.is_in_force(channel, index);
         }
+        // A restore would make a message that has expired a part again, for good.
+        if let Operation::SetControls(controls) = &mut record.operation
+            && self.messages.first_part_of(controls.target).is_none()
+        {
+            controls.continues = None;
+        }
         if let Operation::SetAdmission(choice) = &mut record.operation {
             choice.replaced = !is_admission_in_force(choice, self);
         }

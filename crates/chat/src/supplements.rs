@@ -9,7 +9,7 @@ use papo_protocol::log::{Entry, Index, NameKind, NameRef, Payload, RequestId};
 use papo_protocol::operation::{Ban, ConversationRef, Operation, PastAct, PastActFields, PastCalls};
 use papo_protocol::query::PAGE_BYTES;
 use papo_protocol::wire::reply::{ExportPage, size_bound};
-use papo_protocol::{Provenance, Record};
+use papo_protocol::{AuditAction, Provenance, Record};
 
 use crate::administration::audit::{actor_of, details_of, is_import};
 use crate::consequences::Act;
@@ -91,9 +91,13 @@ impl ChatState {
     /// Whether restoring the exported record of an entry repeats its act.
     fn is_repeated(&self, entry: &Entry, act: Act) -> bool {
         match entry.payload.operation() {
+            // A link outlasts its channels.
+            Some(Operation::CreateInvitationLink(_)) => true,
             _ if self.channels.is_deleted_channel(act.channel) => false,
             // A backup lacks the tokens that have ended, but has the hooks of its channels.
             Some(Operation::RevokeToken(_)) => act.channel != 0,
+            // Whether it was a change depends on the earlier address, which it has erased.
+            Some(Operation::SsoEmail(_)) => act.action != AuditAction::ChangeAddress,
             Some(Operation::SetPassword(set)) => set.hash.as_ref().is_some_and(|it| it.as_str().is_some()),
             Some(Operation::Ban(Ban { channel: None, .. })) => {
                 self.administration.is_binding_expulsion(entry.index)

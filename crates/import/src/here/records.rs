@@ -89,8 +89,9 @@ impl Records {
         }
         // If a later backup has only the act of this record, the audit trail must not get that twice.
         let may_be_act = operation.text().is_none() && operation.handler().target_entry().is_none();
-        // A restored revocation may have brought no act, so only its supplement shows that.
-        let may_be_act = may_be_act && !matches!(operation, Operation::RevokeToken(_));
+        // These may have brought no act when they were restored, so only a supplement shows that.
+        let may_be_act =
+            may_be_act && !matches!(operation, Operation::RevokeToken(_) | Operation::SsoEmail(_));
         if is_for_backup && may_be_act && clock.get() > 0 {
             self.remember(&Id::of_act(time, clock, 0).key(time, clock), Found::of(record))?;
         }

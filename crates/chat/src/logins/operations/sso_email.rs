@@ -36,6 +36,6 @@ impl Consequences for SsoEmail {
         // A first sign-on only verifies the address that the account has, or gives it one.
         let is_first =
             !matching::has_verified_address(chat, user) && chat.accounts.claimed_traces(user).is_none();
-        context.own_change(AuditAction::ChangeAddress).filter(|_| !is_first)
+        context.own_change(AuditAction::ChangeAddress).filter(|_| !is_first && !context.entry.is_restored)
     }
 }

@@ -64,6 +64,24 @@ fn layouts_sources_and_the_parts_of_a_long_text_outlast_a_restore() {
 }
 
 #[test]
+fn a_part_that_has_expired_is_no_part_after_a_restore() {
+    let mut chat = team_with_bot();
+    let first = chat.must("robo", "message", json!({"dst": "ana", "message": "um"}));
+    let second = chat.must("robo", "publish", json!({"channel": "geral", "message": "dois"}));
+    chat.must("robo", "controls", json!({"target": second, "layout": "[]", "continues": first}));
+    chat.must("ana", "retention", json!({"channel": "geral", "days": 1}));
+    chat.time = chat.time.plus(Duration::from_hours(48));
+    chat.expire();
+
+    for mut chat in [restore(&mut chat), chat] {
+        let messages = chat.messages();
+        let first = messages[messages.len() - 2];
+        let sources = chat.ask("robo", "message_sources", json!({"targets": [first]})).expect("it may ask");
+        assert_eq!(sources["messages"][0]["parts"], json!([first]));
+    }
+}
+
+#[test]
 fn ids_outlast_restores_although_imported_channels_share_their_time_and_one_is_deleted() {
     let mut chat = team_with_bot();
     for name in ["um", "dois", "tres"] {

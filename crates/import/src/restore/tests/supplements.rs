@@ -76,6 +76,7 @@ fn the_audit_trail_outlasts_restores_and_hides_what_it_hid() {
     chat.must("bia", "hook", json!({"channel": "cofre", "name": "alertas"}));
     chat.must("bia", "delete_channel", json!({"channel": "cofre"}));
     chat.must("caio", "remove", json!({"channel": "geral", "user": "dora"}));
+    chat.must("ana", "invitation_link", json!({"guest_of": ["geral"], "id": 1, "secret": "0123"}));
     chat.must("ana", "delete_channel", json!({"channel": "geral"}));
     for hash in ["$argon2id$1", "$argon2id$2"] {
         chat.must("caio", "password", json!({"hash": hash}));
@@ -121,6 +122,21 @@ fn the_trail_keeps_what_was_done_to_messages_that_have_expired_since() {
     let before = trail(&mut chat, "");
     let count = |action: &str| before.iter().filter(|event| event["action"] == action).count();
     assert_eq!((count("delete_message"), count("delete_file")), (3, 2));
+    for mut restored in restored_twice(&mut chat) {
+        assert_eq!(trail(&mut restored, ""), before);
+    }
+}
+
+#[test]
+fn the_trail_keeps_each_change_of_an_address_by_the_provider_once() {
+    let mut chat = team();
+    chat.must("ana", "provision", json!({"name": "nova", "user_name": "nova"}));
+    chat.must("nova", "sso_claims", json!({"identity": "1", "traces": "velho@example.org"}));
+    for email in ["novo@example.org", "outro@example.org"] {
+        chat.must("nova", "sso_email", json!({"identity": "1", "email": email}));
+    }
+    let before = trail(&mut chat, "");
+    assert_eq!(before.iter().filter(|event| event["action"] == "change_address").count(), 2);
     for mut restored in restored_twice(&mut chat) {
         assert_eq!(trail(&mut restored, ""), before);
     }
