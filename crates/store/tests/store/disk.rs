@@ -161,11 +161,8 @@ fn the_ballast_lets_the_database_grow_before_erasures_fill_the_wal() {
     assert!(disk_usage(disk.path()).unwrap().ballast >= 1 << 19);
 }
 
-/// A store with 500 long texts and a ballast, which the chat does not need.
 fn open_with_long_texts(disk: &Disk) -> Started {
     let started = open(disk.path());
-    let ballast = started.running.ballast();
-    ballast.create().and_then(|()| ballast.refill()).unwrap();
     (0..50).for_each(|batch| started.store(big(10 * batch)));
     started
 }
@@ -174,18 +171,23 @@ fn erase_long_texts(started: &Started) -> u64 {
     (1..=500).map(|index| started.submit(DiskWrite::Erase(ErasableData::Text(index)))).max().unwrap()
 }
 
-/// Fills the disk, and appends until the store stalls. Returns the id of the write that waits.
-fn stall(disk: &Disk, started: &Started) -> u64 {
+/// Fills the disk beside a ballast that the chat does not need, and appends until the store stalls. Also returns the write that waits.
+fn stall(disk: &Disk, started: Started) -> (Started, u64) {
+    // Closing empties the WAL. After a slow checkpoint, it could take more entries than the ballast has room for.
+    drop(started);
+    let started = open(disk.path());
+    let ballast = started.running.ballast();
+    ballast.create().and_then(|()| ballast.refill()).unwrap();
     disk.fill();
     let mut ids = (50..).map(|batch| started.submit(big(10 * batch)));
-    ids.find(|_| matches!(started.event(), StoreEvent::Stalled { .. })).unwrap()
+    let waiting = ids.find(|_| matches!(started.event(), StoreEvent::Stalled { .. })).unwrap();
+    (started, waiting)
 }
 
 #[test]
 fn the_ballast_goes_to_erasures_behind_a_stalled_write_although_other_disks_have_room() {
     let disk = Disk::mount("16m");
-    let started = open_with_long_texts(&disk);
-    stall(&disk, &started);
+    let (started, _) = stall(&disk, open_with_long_texts(&disk));
     let last = erase_long_texts(&started);
     assert_eq!(started.event(), StoreEvent::Recovered);
     started.wait_durable(last);
@@ -196,7 +198,7 @@ fn a_full_disk_frees_the_room_of_erased_texts_while_a_write_is_stalled() {
     let disk = Disk::mount("16m");
     let started = open_with_long_texts(&disk);
     started.wait_durable(erase_long_texts(&started));
-    let waiting = stall(&disk, &started);
+    let (started, waiting) = stall(&disk, started);
     assert_eq!(started.event(), StoreEvent::Recovered);
     started.wait_durable(waiting);
 }
