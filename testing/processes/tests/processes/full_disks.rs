@@ -22,9 +22,9 @@ fn shows(cluster: &Cluster, servidor: &str, gauge: &str) -> bool {
 }
 
 /// Stops a servidor, and moves its data to a small disk.
-fn moved_to_small_disk(cluster: &mut Cluster, servidor: &str) -> Volume {
+fn moved_to_small_disk(cluster: &mut Cluster, servidor: &str, size: u64) -> Volume {
     assert_eq!(cluster.process(servidor).terminate(), ProcessExit::Exited(0));
-    let disk = Volume::over(&cluster.data(servidor), SIZE)
+    let disk = Volume::over(&cluster.data(servidor), size)
         .expect("file systems can be mounted: as root, or in `unshare --map-root-user --mount`");
     cluster.process(servidor).start();
     cluster.wait_until_whole();
@@ -39,7 +39,7 @@ fn one_full_disk_is_tolerated_and_two_refuse_messages_until_there_is_space() {
         cluster.servidores().into_iter().filter(|name| *name != coordinator).collect();
     let mut disks = Vec::new();
     for follower in &followers {
-        disks.push(moved_to_small_disk(&mut cluster, follower));
+        disks.push(moved_to_small_disk(&mut cluster, follower, SIZE));
     }
     let load = Load::start(&cluster);
     load.wait_for_more(60);
@@ -88,7 +88,7 @@ fn a_servidor_starts_only_once_its_disk_is_writable() {
     let load = Load::start(&cluster);
     load.wait_for_more(60);
     let victim = cluster.follower();
-    let disk = moved_to_small_disk(&mut cluster, &victim);
+    let disk = moved_to_small_disk(&mut cluster, &victim, SIZE);
 
     for (trouble, words) in [("full", "is full"), ("read-only", "cannot be written")] {
         assert_eq!(cluster.process(&victim).terminate(), ProcessExit::Exited(0));
@@ -124,7 +124,9 @@ fn while_all_disks_are_full_people_read_also_after_a_restart_and_an_administrato
     for servidor in &servidores {
         cluster.process(servidor).set_variable("PAPO_ACCOUNT_DISK_QUOTA", "0");
     }
-    let disks: Vec<_> = servidores.iter().map(|name| moved_to_small_disk(&mut cluster, name)).collect();
+    // Two fillings, a start and the deletion can take all of the smallest ballast. These disks have twice that.
+    let disks: Vec<_> =
+        servidores.iter().map(|name| moved_to_small_disk(&mut cluster, name, 4 * SIZE)).collect();
     let gateway = Gateway::start(&cluster, "gateway", &[]);
     let [ana, ended, eva] = ["ana", "ana", "eva"].map(|user| gateway.session(user));
     operate(&cluster, &["role", "ana", "admin"]).expect("an operator may");
@@ -138,6 +140,12 @@ fn while_all_disks_are_full_people_read_also_after_a_restart_and_an_administrato
         until("it is stored", LIMIT, || (gateway.call(&eva, "publish", &junk).status == 200).then_some(()));
     }
 
+    // A restart empties the WALs. Otherwise a slow checkpoint decides how much of the ballast the first filling takes.
+    for servidor in &servidores {
+        assert_eq!(cluster.process(servidor).terminate(), ProcessExit::Exited(0));
+    }
+    cluster.start_all();
+    cluster.wait_until_whole();
     for disk in &disks {
         disk.leave(0).expect("it is ours");
     }
