@@ -36,6 +36,7 @@
 - describe.created
 # Nor does it say which text a message has continued, once that message is gone.
 - history.continues
+- sync.continues
 # Everybody logs in again.
 - devices
 # Scheduled messages return to their authors.
