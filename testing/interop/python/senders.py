@@ -100,9 +100,14 @@ def alertmanager(receiver, group_interval):
 
 
 def total(address, metric):
-    """Sums a metric of Alertmanager's Slack integration."""
+    """Sums a metric of Alertmanager over its integrations."""
     lines = fetch(f"{address}/metrics").splitlines()
-    return sum(float(line.split()[-1]) for line in lines if line.startswith(f'alertmanager_{metric}{{integration="slack"'))
+    return sum(float(line.split()[-1]) for line in lines if line.startswith(f"alertmanager_{metric}{{"))
+
+
+def confirmed(address):
+    """Counts the deliveries for which Alertmanager has an `ok`."""
+    return total(address, "notification_latency_seconds_count") - total(address, "notification_requests_failed_total")
 
 
 def kill_coordinator():
@@ -145,10 +150,7 @@ def alerts_outlive_the_coordinator(checks, chat):
         killed.set()
         firing.join()
 
-        def confirmed():
-            return total(address, "notification_latency_seconds_count") - total(address, "notification_requests_failed_total")
-
-        until("Alertmanager has an `ok` for each", lambda: confirmed() >= ALERTS)
+        until("Alertmanager has an `ok` for each", lambda: confirmed(address) >= ALERTS)
         failed = total(address, "notifications_failed_total")
         checks.that("Alertmanager gives up no notification", failed == 0, failed)
 
@@ -168,8 +170,8 @@ def each_group_has_one_message(checks, chat):
     lasting = range(0, ALERTS, 4)
 
     def states():
-        """Returns the colour and the first line of each message, sorted."""
-        return sorted((message["color"], message["message"].splitlines()[0]) for message in chat.posted())
+        """Returns the colour, the first line and the number of replies of each message, sorted."""
+        return sorted((message["color"], message["message"].splitlines()[0], message.get("replies", 0)) for message in chat.posted())
 
     def step(alerts, has_ended, expected):
         now = datetime.now(UTC).isoformat()
@@ -181,33 +183,34 @@ def each_group_has_one_message(checks, chat):
             }
             for number, instance in alerts
         ]
-        before = states()
+        before, deliveries = states(), confirmed(address) + len(alerts)
         fetch(f"{address}/api/v2/alerts", bodies[: len(bodies) // 2])
         until("the step has begun", lambda: states() != before)
         fetch(f"{address}/api/v2/alerts", bodies[len(bodies) // 2 :])
         kill_coordinator()
         kill_gateway()
+        # A message can be shown before its delivery has ended. If the group changed now, Alertmanager might never repeat that one.
+        until("Alertmanager has an `ok` for each", lambda: confirmed(address) >= deliveries)
         expected = sorted(map(expected, range(ALERTS)))
         with contextlib.suppress(TimeoutError):
             until("all groups are shown", lambda: states() == expected)
         found = states()
-        checks.that("each group has one message, in its true state", found == expected, (len(found), set(found) ^ set(expected)))
+        wrong = len(found), set(found) ^ set(expected)
+        checks.that("each group has one message in its true state, and each of its states once in the thread", found == expected, wrong)
 
-    def firing(number, count=""):
-        return "#d92d20", f"**Firing: Disk{number}** · critical{count}"
+    def firing(number, replies, count=""):
+        return "#d92d20", f"**Firing: Disk{number}** · critical{count}", replies
 
     def last_state(number):
-        return firing(number) if number in lasting else ("#2eb886", f"**Resolved: Disk{number}**")
+        return firing(number, 3) if number in lasting else ("#2eb886", f"**Resolved: Disk{number}**", 4)
 
     with alertmanager({"webhook_configs": [{"url": chat.hook}]}, "1s") as address:
         groups = range(ALERTS)
-        step([(number, "a") for number in groups], False, firing)
-        step([(number, "b") for number in groups], False, lambda number: firing(number, " · 2 alerts"))
+        step([(number, "a") for number in groups], False, lambda number: firing(number, 1))
+        step([(number, "b") for number in groups], False, lambda number: firing(number, 2, " · 2 alerts"))
         # One at a time, because Alertmanager may or may not notify between two alerts of one request.
-        step([(number, "a") for number in groups], True, firing)
+        step([(number, "a") for number in groups], True, lambda number: firing(number, 3))
         step([(number, "b") for number in groups if number not in lasting], True, last_state)
-    replies = {(message["color"], message["replies"]) for message in chat.posted()}
-    checks.that("each thread has each of its states once", replies == {("#d92d20", 3), ("#2eb886", 4)}, replies)
 
 
 def gets_a_message(event, payload):
