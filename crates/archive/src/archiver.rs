@@ -66,7 +66,7 @@ pub trait Source {
 pub enum Turn {
     /// It has all that was confirmed before the turn.
     Complete,
-    /// It lacks files, the oldest of them for this long. The next turn should follow the next [`Job`].
+    /// It lacks files, but has all that was confirmed this long before the turn. The next turn should follow the next [`Job`].
     Copying(Duration),
     /// The next turn should follow at once.
     Behind,
@@ -202,7 +202,7 @@ impl Archiver {
         let was_idle = !self.is_stuck && self.files.waited(self.now).is_none();
         // New files get a lead of one turn, which is enough for most to arrive before their messages.
         if self.files.note_entries(&fetched, self.index(), self.now) && was_idle {
-            return Ok(Turn::Copying(Duration::ZERO));
+            return Ok(self.files.waited(self.now).map_or(Turn::Behind, Turn::Copying));
         }
         let appended = self.append(&fetched);
         self.is_stuck = appended.is_err();

@@ -28,7 +28,7 @@ const SEARCH_CHUNKS: usize = 32;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Reason {
-    /// Its entry was fetched at this time.
+    /// Its entry was confirmed after this time.
     New(WallTime),
     /// An earlier archiver may have copied it after its last head.
     Inherited,
@@ -54,6 +54,8 @@ pub(super) struct Files {
     owed: BTreeMap<Index, (ChunkRef, Reason)>,
     /// The last entry whose chunk was noted, which may not be in a piece yet.
     noted: Index,
+    /// When a turn last fetched the chat's newest entry.
+    current_at: WallTime,
     failures: BTreeMap<FileId, Failure>,
     /// After a job that has only failed again, one chunk of the failed files is tried from this time on.
     probe_at: Option<WallTime>,
@@ -73,8 +75,12 @@ impl Files {
     pub(super) fn note_entries(&mut self, fetched: &Fetched, stored: Index, now: WallTime) -> bool {
         let noted = self.noted;
         let new = fetched.chunks.iter().filter(|chunk| chunk.index > noted);
-        self.owed.extend(new.map(|chunk| (chunk.index, (*chunk, Reason::New(now)))));
-        self.noted = noted.max(fetched.end.map_or(0, |end| end.index));
+        self.owed.extend(new.map(|chunk| (chunk.index, (*chunk, Reason::New(self.current_at)))));
+        let end = fetched.end.map_or(0, |end| end.index);
+        self.noted = noted.max(end);
+        if fetched.page.is_current && end.max(stored) >= fetched.page.applied {
+            self.current_at = now;
+        }
         noted <= stored && !fetched.chunks.is_empty()
     }
 
@@ -84,6 +90,7 @@ impl Files {
             self.failures.remove(&chunk.file);
         }
         self.noted = last;
+        self.current_at = WallTime::UNIX_EPOCH;
     }
 
     pub(super) fn note_damage(&mut self, chunk: ChunkRef) {
@@ -104,7 +111,7 @@ impl Files {
         self.owed.range(..=last).map(|(_, (chunk, _))| *chunk).take(MAX_OWED).collect()
     }
 
-    /// For how long the oldest chunk has been owed, if any is. Lost ones do not count.
+    /// How old the oldest owed chunk may be, if there is any. Lost ones do not count.
     pub(super) fn waited(&self, now: WallTime) -> Option<Duration> {
         self.owed.values().find_map(|(_, reason)| match reason {
             Reason::New(since) => Some(Duration::from_nanos(now.nanos_after(*since).max(0).cast_unsigned())),

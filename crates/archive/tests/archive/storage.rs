@@ -123,6 +123,27 @@ fn messages_go_on_while_a_file_hangs() {
 }
 
 #[test]
+fn a_file_that_is_fetched_late_shows_how_far_behind_the_archive_is() {
+    let mut world = World::new();
+    world.settle();
+    world.send_file(b"antigo");
+    world.pass(SECOND * 40);
+    assert_eq!(world.bare_turn().unwrap(), Turn::Copying(SECOND * 40));
+    assert_eq!(world.jobs().len(), 1, "this job never ends");
+    assert_eq!(world.turn().unwrap(), Turn::Copying(SECOND * 41));
+}
+
+#[test]
+fn a_new_archiver_does_not_take_an_old_file_for_a_new_one() {
+    let mut world = World::new();
+    world.settle();
+    world.archiver = None;
+    world.send_file(b"antigo");
+    world.pass(SECOND * 40);
+    assert!(matches!(world.bare_turn().unwrap(), Turn::Copying(behind) if behind >= SECOND * 40));
+}
+
+#[test]
 fn a_slow_verification_gives_way_to_erasing_and_continues_where_it_was() {
     let mut world = World::new();
     for _ in 0..3 {

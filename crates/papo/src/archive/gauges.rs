@@ -127,7 +127,7 @@ impl Gauges {
         state.failures += u64::from(!problem.is_empty() && problem != WAITING);
         let complete_at = match turn {
             Ok(Turn::Complete) => Some(began),
-            Ok(Turn::Copying(waited)) => began.checked_sub(waited.saturating_add(super::INTERVAL)),
+            Ok(Turn::Copying(waited)) => began.checked_sub(*waited),
             Ok(Turn::Behind | Turn::Waiting) | Err(_) => None,
         };
         if let Some(time) = complete_at.filter(|_| problem.is_empty()) {
