@@ -90,8 +90,11 @@ impl Archive {
 
     #[track_caller]
     pub(crate) fn catch_up(&mut self, cluster: &mut Cluster) {
+        let coordinator = cluster.coordinator();
+        let written = until("it answers", PATIENCE, || cluster.status(&coordinator)).applied;
+        // The time alone is not exact: it leaves out how long the report was on its way.
         self.wait_for(cluster, |it, waited| {
-            it.behind_ms < waited && !it.verified.is_empty() && it.problem.is_empty()
+            it.index >= written && it.behind_ms < waited && !it.verified.is_empty() && it.problem.is_empty()
         });
     }
 

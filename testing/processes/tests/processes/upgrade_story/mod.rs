@@ -242,7 +242,8 @@ impl Story {
         let written = until("it answers", PATIENCE, || self.cluster.status(&coordinator)).applied;
         self.archive.catch_up(&mut self.cluster);
         self.archive.process.kill9();
-        assert!(self.archive.check_with(programs).expect("it is whole") >= written);
+        let archived = self.archive.check_with(programs).expect("it is whole");
+        assert!(archived >= written, "the archive ends at {archived}, and the chat had {written}");
         self.archive.process.comes_from(programs);
         self.archive.process.start();
     }
