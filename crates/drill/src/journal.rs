@@ -247,8 +247,8 @@ fn found(answer: kube::Result<()>) -> Result<(), Stop> {
 /// Runs the command that switches a node off or on, with `{node}` replaced by its name.
 pub(crate) async fn switch_node(command: Option<&str>, option: &str, node: &str) -> Result<(), Stop> {
     let command = command.ok_or_else(|| Stop::Needs(format!("{option}, the command for node {node}")))?;
-    let mut shell = Command::new("sh");
-    shell.args(["-c", &command.replace("{node}", node)]).stdin(Stdio::null()).kill_on_drop(true);
+    let mut shell = Command::from(papo_service::operators_shell(&command.replace("{node}", node)));
+    shell.stdin(Stdio::null()).kill_on_drop(true);
     // In its own process group, so that Ctrl-C reaches only the drill, which then undoes its changes.
     let ended = shell.process_group(0).output().await;
     let ended = ended.map_err(|error| Stop::Unknown(format!("{command}: {error}")))?;

@@ -82,7 +82,7 @@ pub use memory::{memory_limit, size};
 pub use metrics::Metrics;
 pub use mounts::file_system;
 pub use panics::{EntryAdvice, advise_on_entries, contain_panic, contained_panics};
-pub use permissions::restrict_existing;
+pub use permissions::{operators_shell, restrict_existing};
 pub use ports::Ports;
 pub use print_line::print_line;
 pub use program::{Boot, run, run_from, run_tool, run_tool_from, service_command, tool_command};

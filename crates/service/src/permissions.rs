@@ -4,6 +4,8 @@ use std::fs::{self, Metadata, Permissions};
 use std::io;
 use std::os::unix::fs::{MetadataExt, PermissionsExt};
 use std::path::Path;
+use std::process::Command;
+use std::sync::OnceLock;
 
 use rustix::fs::{FileType, Mode, fchmod, fstat};
 use rustix::process::{geteuid, umask};
@@ -12,9 +14,21 @@ use crate::mounts::is_mount_point;
 
 const GROUP_AND_OTHERS: Mode = Mode::RWXG.union(Mode::RWXO);
 
+/// The umask with which this program was started.
+static INHERITED_UMASK: OnceLock<Mode> = OnceLock::new();
+
 /// Gives new folders the mode 700 and new files 600, also those that libraries and child processes make.
 pub(crate) fn restrict_new_files() {
-    umask(GROUP_AND_OTHERS);
+    let previous = umask(GROUP_AND_OTHERS);
+    INHERITED_UMASK.get_or_init(|| previous);
+}
+
+/// Returns a shell that runs an operator's command under the operator's umask. What the command starts may need to share its files.
+pub fn operators_shell(command: &str) -> Command {
+    let restore = INHERITED_UMASK.get().map(|mask| format!("umask {:03o}; ", mask.bits()));
+    let mut shell = Command::new("sh");
+    shell.arg("-c").arg(restore.unwrap_or_default() + command);
+    shell
 }
 
 /// Restricts standard output if it is a regular file, which the shell has made under its own umask.
